@@ -1,4 +1,5 @@
-// Adds the TypeScript client to dist, and packs the scripts and styles once, so that a gateway sends them packed without any work.
+// Adds the TypeScript client to dist, and precompresses the scripts and styles, so that a gateway need not compress
+// them.
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,7 +8,7 @@ import { constants, gzipSync } from "node:zlib";
 const dist = join(dirname(fileURLToPath(import.meta.url)), "..", "dist");
 const assets = join(dist, "assets");
 const client = join(dist, "client.js");
-/** Below this a packet of the network is not full anyway. */
+/** A smaller file fits in one network packet anyway. */
 const BYTES_MIN = 1_024;
 
 copyFileSync(join(dist, "..", "..", "clients", "typescript", "dist", "client.js"), client);

@@ -1,5 +1,5 @@
-// What Maven calls: `node build/run.mjs build|test|client`. Runs npm only when its input has changed, so that a build of
-// the whole tree costs nothing here. The input is known by its content: checking out a branch changes times.
+// The entry point for Maven: `node build/run.mjs build|test|client`. Runs npm only if its input has changed, so that a
+// full build costs nothing here. The input is compared by content, because checking out a branch changes timestamps.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -40,7 +40,7 @@ function note(stamp, print) {
 }
 
 function npm(...words) {
-  // A step says only what is wrong.
+  // A step prints only errors.
   const run = spawnSync("npm", [...words, words[0] === "ci" ? "--loglevel=error" : "--silent"], { cwd: home, stdio: "inherit", shell: process.platform === "win32" });
   if (run.error) fail(`npm cannot be run (${run.error.message}): install Node ${NODE_MAJOR_MIN} or later with npm`);
   if (run.status !== 0) fail(`npm ${words.join(" ")} failed in web-ui: its message is above`);
@@ -62,7 +62,7 @@ for (const { inputs, stamp, commands } of new Set([client, step])) {
   if (isAsNoted(stamp, print)) continue;
   const packages = fingerprint(["package.json", "package-lock.json"]);
   if (!isAsNoted("node_modules/.installed-from", packages)) {
-    // An installation that is interrupted must not pass for a complete one.
+    // An interrupted installation must not be mistaken for a complete one.
     rmSync(join(home, "node_modules"), { recursive: true, force: true, maxRetries: 3 });
     npm("ci", "--no-audit", "--no-fund");
     note("node_modules/.installed-from", packages);

@@ -24,7 +24,7 @@ page.on("request", (request) => request.method() !== "GET" && !/dry_run=true|\/c
 /** Navigates within the loaded page, as a link does. */
 const visit = (path) => page.evaluate((address) => history.pushState({ __TSR_index: history.length }, "", address), `/ui${path}`);
 
-/** Opens a page afresh. Loading the application for each check would take most of the time. */
+/** Opens a fresh page. Reloading the application for each check would take most of the time. */
 async function show(entry, name) {
   if (entry.isCached === true || !page.url().startsWith(url)) await page.goto(`${url}/ui/nowhere`);
   else await visit("/nowhere");

@@ -1,6 +1,6 @@
-// Creates, copies, changes, empties, exports and imports topics and changes a setting of brokers, with nothing but the screen:
-//   node dev/manage.mjs --url http://localhost:8080
-// The cluster has no topics yet. Ends with 1 and a picture when a step does not see what it expects, or when axe finds a fault.
+// Uses only the dashboard to create, copy, change, empty, export and import topics, and to change a broker setting:
+// `node dev/manage.mjs --url http://localhost:8080`. The cluster must have no topics. Exits with status 1 and a
+// screenshot if a step fails, or if axe finds a violation.
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -27,7 +27,7 @@ async function isAccessible(what) {
   if (violations.length > 0) throw new Error(`${what}: ${violations.map(({ id, nodes }) => `${id} at ${nodes[0].target.join(" ")}`).join("; ")}`);
 }
 
-/** Chooses a file on the open page, and waits for what the server says of it. */
+/** Selects a file on the open page, and waits for the server's validation result. */
 async function choose(content) {
   writeFileSync(file, content);
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), dialog().getByLabel(/^File/).click()]);

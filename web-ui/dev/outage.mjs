@@ -1,9 +1,9 @@
-// Keeps every page of the dashboard open in a tab of its own while a broker is killed and started again, and looks at
-// each of them, without a reload, for what has happened; then has the dashboard move a leader, and compares what it says:
-//   node dev/outage.mjs --url http://localhost:8080 --topic orders --group billing --broker 2 \
-//     --kill "../taffrail cluster kill broker-2" --start "../taffrail cluster start broker-2"
-// The broker leads a partition of the topic, and every replica is in sync. Prints what the timeline says of the
-// elections, one in a line. Ends with 1 when a page does not tell, logs an error, or has a serious problem of accessibility.
+// Keeps every dashboard page open in its own tab while a broker is killed and restarted, and checks that each shows
+// this without a reload. Then runs a failover test from the dashboard and checks its result: `node dev/outage.mjs --url
+// http://localhost:8080 --topic orders --group billing --broker 2 --kill "../taffrail cluster kill broker-2" --start
+// "../taffrail cluster start broker-2"`. The broker must lead a partition of the topic, and every replica must be in
+// sync. Prints the timeline's elections, one per line. Exits with status 1 if a page misses a change, logs an error, or
+// has a serious accessibility violation.
 import { exec } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -25,7 +25,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core"
 const text = (selector, words) => ({ selector, words });
 const row = (name, words) => text(`main [role=row]:has(:text-is("${name}"))`, words);
 
-/** Each page with what it says of the broker while that is gone and once it is back; the head of each says it too. */
+/** What each page must show while the broker is down and after it returns. Each page's header also shows it. */
 const PAGES = {
   overview: { path: "/", gone: [text("h1", /^(Needs attention|Critical)/), text("main li p", new RegExp(`broker ${broker} is down`, "i"))], back: [text("h1", /Cluster is healthy/)] },
   topology: { path: "/topology", gone: [text(`main svg g:has(> text:text-is("Broker ${broker}"))`, /fenced/)], back: [text(`main svg g:has(> text:text-is("Broker ${broker}"))`, /^(?!.*fenced)/s)] },
@@ -62,7 +62,9 @@ async function open(name) {
   await page.evaluate(() => Object.assign(globalThis, { isAsOpened: true }));
 }
 
-/** Waits until the page shows it; what it is missing is a fault, and the other pages are looked at all the same. */
+/**
+ * Waits until the page shows the text. A missing text is recorded as a failure, and the other pages are still checked.
+ */
 async function shows(name, when, { selector, words }) {
   const found = tabs[name].locator(selector);
   const wanted = words === undefined ? found : found.filter({ hasText: words });
@@ -86,7 +88,7 @@ async function send(words, partition) {
   if (!answer.ok) faults.push(`a record for partition ${partition}: ${answer.status} ${await answer.text()}`);
 }
 
-/** The elections as a reader finds them: a mark on the lane of the new leader, and its details once it is pressed. */
+/** Reads the elections as a user would: a marker on the new leader's lane, and its details after a click. */
 async function elections(led) {
   const page = tabs.timeline;
   const said = [];
@@ -101,7 +103,7 @@ async function elections(led) {
   return said;
 }
 
-/** What stands around every page is looked at on one of them. */
+/** The frame that all pages share is checked on only one of them. */
 async function axe(name, where = name === "topics" ? "body" : "main") {
   await tabs[name].evaluate(axeSource);
   const { violations } = await tabs[name].evaluate((part) => globalThis.axe.run(part, { resultTypes: ["violations"], runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"] }), where);

@@ -1,4 +1,4 @@
-// Every page that is looked at, by name; a page may do something first.
+// The pages to check, by name. A page may have a preparation step.
 export const PAGES = {
   overview: { path: "/" },
   topics: { path: "/topics" },

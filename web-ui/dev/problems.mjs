@@ -1,9 +1,8 @@
-// Fills a broker's disk, kills another broker, and holds the gateway, while a browser has the overview open, and looks
-// for what each of them must say there:
-//   node dev/problems.mjs --url http://localhost:8080 --topic orders --full 3 --fill "fallocate -l 40M data/filler" \
-//     --free "rm data/filler" --broker 2 --kill "../taffrail cluster kill broker-2" \
-//     --gateway-pid 4711 --start-gateway "../taffrail cluster start gateway-1" [--shots DIR]
-// Ends with 1 when something is missing, late, or has a serious problem of accessibility.
+// Fills a broker's disk, kills another broker, and suspends the gateway while a browser shows the overview, and checks
+// that it reports each: `node dev/problems.mjs --url http://localhost:8080 --topic orders --full 3 --fill "fallocate -l
+// 40M data/filler" --free "rm data/filler" --broker 2 --kill "../taffrail cluster kill broker-2" --gateway-pid 4711
+// --start-gateway "../taffrail cluster start gateway-1" [--shots DIR]`. Exits with status 1 if a report is missing or
+// late, or has a serious accessibility violation.
 import { exec } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -12,7 +11,7 @@ import { promisify } from "node:util";
 import { chromium } from "playwright-core";
 
 const WAIT_MS = 20_000;
-/** After so long without a gateway the page must say so. */
+/** The page must report a lost gateway within this time. */
 const LOST_MS_MAX = 3_000;
 const RECORDS_MAX = 400;
 const run = promisify(exec);
@@ -40,7 +39,7 @@ async function open(path, width, colorScheme) {
   return page;
 }
 
-/** Waits for an element with these words, and says how long it took. */
+/** Waits for an element with this text, and reports how long it took. */
 async function shows(page, selector, words, what) {
   const beganMs = performance.now();
   await page.locator(selector).filter({ hasText: words }).first().waitFor().catch(() => faults.push(`${what}: ${selector} does not show ${words}`));
@@ -72,7 +71,7 @@ async function fillUp() {
   throw new Error(`the disk of broker ${full} took ${RECORDS_MAX} records`);
 }
 
-/** Its launcher ends a process that hangs, and may have been faster. */
+/** The launcher may already have killed the hanging process. */
 function end(pid) {
   try {
     process.kill(pid, "SIGKILL");
@@ -81,7 +80,7 @@ function end(pid) {
   }
 }
 
-/** The gateway hangs: each page says so in time, and that it is over without a reload. */
+/** Suspends the gateway. Each page must report that in time, and recover without a reload. */
 async function loses(pages, what, hold, begin) {
   hold();
   const took = await Promise.all(pages.map((page) => shows(page, "[role=alert]", /No connection to the gateway since \d\d:\d\d:\d\d/, what)));

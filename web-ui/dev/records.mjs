@@ -1,6 +1,5 @@
-// Finds, reads and produces records in a browser as users do, on any node: it makes topics of its own.
-//   node dev/records.mjs --url http://localhost:8080 [--only words]
-// Ends with 1 when a promise is not kept.
+// Searches, reads and produces records in a browser, on any node, using its own topics: `node dev/records.mjs --url
+// http://localhost:8080 [--only words]`. Exits with status 1 if a scenario fails.
 import { fill, LARGE_ITEMS, MARK, ORDERS } from "./recordsOfAll.mjs";
 import { check, keepAll, option, PHONE } from "./scenarios.mjs";
 
@@ -12,7 +11,7 @@ const list = `/topics/${orders}/records`;
 
 const rows = (page) => page.getByRole("table", { name: "Records" }).getByRole("row");
 const seen = (page, words) => page.getByText(words).first().waitFor();
-/** The whole times of the records in sight. */
+/** The full timestamps of the visible records. */
 const times = (page) => rows(page).locator("time").evaluateAll((all) => all.map((time) => time.title));
 
 async function search(page, words, found) {
@@ -21,7 +20,7 @@ async function search(page, words, found) {
   await page.getByRole("heading", { name: found }).waitFor();
 }
 
-/** The stored record behind the address of its page, with its bytes. */
+/** The stored record, with its bytes, for the URL of a record page. */
 async function stored(address) {
   const [, topic, partition, offset] = /topics\/([^/]+)\/records\/(\d+)\/(\d+)/.exec(address);
   const answer = await fetch(`${url}/topics/${topic}/partitions/${partition}/records/${offset}?key_format=base64&value=base64`);

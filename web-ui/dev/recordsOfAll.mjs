@@ -5,7 +5,7 @@ const GROUP_MS_MAX = 60_000;
 const CITIES = ["Porto", "Gdańsk", "Lagos", "Kyoto"];
 
 export const ORDERS = 30_000;
-/** The number of the order that has a header, and bytes for a value. */
+/** The number of the order that has a header and a binary value. */
 export const MARKED = 12_345;
 export const MARK = "trace-7f3a";
 export const LARGE_ITEMS = 12_000;
@@ -13,7 +13,7 @@ export const LARGE_ITEMS = 12_000;
 const base64 = (...bytes) => ({ base64: Buffer.from(bytes).toString("base64") });
 const text = (words) => [0xa0 | words.length, ...Buffer.from(words)];
 
-/** One of each: the key a Long and the value MessagePack, CBOR, a megabyte of JSON, a tombstone. */
+/** One record of each kind: a Long key with a MessagePack value, CBOR, a megabyte of JSON, and a tombstone. */
 const KINDS = [
   { key: base64(0, 0, 0, 0, 0, 0, 0, 42), value: base64(0x82, ...text("sensor"), 7, ...text("ok"), 0xc3) },
   { key: "cbor", value: base64(0xa1, 0x66, ...Buffer.from("sensor"), 0x18, 0x63) },
@@ -37,7 +37,10 @@ async function write(url, topic, records) {
   if (!answer.ok) throw new Error(`${topic}: ${answer.status} ${await answer.text()}`);
 }
 
-/** Makes two topics whose names begin with the prefix: `orders` of the last hour in three partitions, and `kinds`; a group has read some. */
+/**
+ * Creates two topics whose names begin with the prefix: `orders`, with the last hour's records in three partitions, and
+ * `kinds`. A group has read some records.
+ */
 export async function fill(url, prefix) {
   const [orders, kinds] = [`${prefix}-orders`, `${prefix}-kinds`];
   const { data } = await (await fetch(`${url}/v3/clusters`)).json();

@@ -1,5 +1,5 @@
-// Runs what the dashboard promises in a browser, one promise after the other, and prints a line for each: ✓ or ✕ with the
-// reason. On every page that a promise opened, axe must find nothing and nothing may be thrown.
+// Runs dashboard scenarios in a browser, one after the other, and prints a line for each: ✓, or ✕ with the reason.
+// Every page that a scenario opens must have no axe violations or uncaught errors.
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { chromium } from "playwright-core";
@@ -27,8 +27,8 @@ async function violationsOn(page) {
 }
 
 /**
- * @param promises by their sentences; each is called with what opens a page: `open(path, { viewport, theme })`
- * @returns how many were not kept
+ * @param promises the scenarios by description; each is called with `open(path, { viewport, theme })`, which opens a
+ * page @returns the number of failed scenarios
  */
 export async function keepAll(url, promises) {
   const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
@@ -40,7 +40,8 @@ export async function keepAll(url, promises) {
     const faults = [];
     const open = async (path, { viewport = DESKTOP, theme = "light" } = {}) => {
       const look = `${viewport.width} ${theme}`;
-      // Pages of one look share a context, which has loaded the scripts. Its time zone is another one than that of the records' times.
+      // Pages with the same viewport and theme share a context, which has loaded the scripts. Its time zone differs
+      // from that of the records' timestamps.
       const context = contexts.get(look) ?? (await browser.newContext({ viewport, colorScheme: theme, timezoneId: "Asia/Kolkata", bypassCSP: true, reducedMotion: "reduce", permissions: ["clipboard-read", "clipboard-write"] }));
       contexts.set(look, context);
       context.setDefaultTimeout(WAIT_MS);

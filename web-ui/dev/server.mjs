@@ -1,5 +1,5 @@
-// A gateway without a cluster, to work on the dashboard: `npm run mock`, then http://localhost:8099/ui/. Serves what
-// `npm run build` made; with --watch it is vite's own server in front of the same data.
+// A mock gateway for dashboard development: run `npm run mock`, then open http://localhost:8099/ui/. It serves the
+// output of `npm run build`. With --watch, it runs Vite's development server with the same data.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { dirname, extname, join } from "node:path";

@@ -1,6 +1,6 @@
-// Looks at every page in both themes and two widths, and asks axe about each: `npm run mock &`, then
-// `npm run shots -- [--only topics,topic] [--out DIR] [--url http://localhost:8080]`. Ends with 1 when a page throws, logs an error, is wider
-// than its window, or has a serious problem of accessibility.
+// Takes a screenshot of every page in both themes and two widths, and checks each with axe: `npm run mock &`, then `npm
+// run shots -- [--only topics,topic] [--out DIR] [--url http://localhost:8080]`. Exits with status 1 if a page throws,
+// logs an error, is wider than its window, or has a serious accessibility violation.
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -33,7 +33,7 @@ async function look(name, theme, width) {
   const title = `${name} (${theme}, ${width})`;
   page.on("pageerror", (error) => faults.push(`${title}: ${error.message}`));
   page.on("console", (message) => {
-    // A refusal that a page shows is what that page is for.
+    // These pages exist to show an error, so it is expected.
     const isShown = message.text().includes({ missing: "404", "schema-invalid": "422", "sql-fault": "400" }[name] ?? "none");
     if (message.type() === "error" && !isShown) faults.push(`${title}: ${message.text()}`);
   });

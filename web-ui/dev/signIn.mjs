@@ -1,6 +1,6 @@
-// Signs in as an administrator, adds a user with one ACL, and looks at the dashboard as that user:
-//   node dev/signIn.mjs --url http://localhost:8080 --user admin --password s3cret
-// The cluster has no topics yet. Ends with 1 and a picture when a step does not see what it expects, or when axe finds a fault.
+// Signs in as an administrator, adds a user with one ACL, and checks the dashboard as that user: `node dev/signIn.mjs
+// --url http://localhost:8080 --user admin --password s3cret`. The cluster must have no topics. Exits with status 1 and
+// a screenshot if a step fails, or if axe finds a violation.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { chromium } from "playwright-core";

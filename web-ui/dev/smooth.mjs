@@ -1,8 +1,7 @@
-// How smoothly a page of a running gateway draws, in frames:
-//   node dev/smooth.mjs --url http://localhost:8080 --page /topics            scrolls its list by --step px (60) a frame
-//   node dev/smooth.mjs --url http://localhost:8080 --page "/topics/orders/records?live=true" --seconds 20
-// Prints the times between two frames, the CPU time that the page's own thread took for each (which a busy machine does not
-// change), and what the page says of itself.
+// Measures how smoothly a page of a running gateway renders. `node dev/smooth.mjs --url http://localhost:8080 --page
+// /topics` scrolls the list by --step px (60) per frame. `node dev/smooth.mjs --url http://localhost:8080 --page
+// "/topics/orders/records?live=true" --seconds 20` watches a live tail. Prints the frame intervals, the main thread's
+// CPU time per frame (which machine load does not affect), and the page's own status.
 import { chromium } from "playwright-core";
 
 const SETTLED_MS = 2_000;

@@ -1,6 +1,6 @@
-// Walks through the dashboard as somebody on their first day would, against the mock or a real gateway:
-//   npm run walk -- --url http://localhost:8080
-// Each step waits for what it expects to see, and the first that does not see it ends the walk with 1 and a picture.
+// Tours the dashboard as a new user would, against the mock or a real gateway: `npm run walk -- --url
+// http://localhost:8080`. Each step waits for its expected content. The first that fails exits with status 1 and a
+// screenshot.
 import { chromium } from "playwright-core";
 
 const WAIT_MS = 15_000;

@@ -117,7 +117,7 @@ export class Connection {
         if (token !== this.token && !this.closed.aborted) this.send({ type: "auth", id: AUTH_ID, token: (this.token = token) });
       } catch (error) {
         if (error instanceof AuthenticationError) this.close(error);
-        // After another failure, the current token serves until the gateway rejects it.
+        // After any other failure, the current token stays in use until the gateway rejects it.
         failures++;
       }
     }

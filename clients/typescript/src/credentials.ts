@@ -6,7 +6,7 @@ export type Token = string | { token: string };
 export type TokenSource = Token | (() => Token | Promise<Token>);
 
 const RENEWAL_MS_MIN = 500;
-/** The share of its lifetime after which a token is renewed. */
+/** The fraction of its lifetime after which a token is renewed. */
 const RENEWAL_SHARE = 0.75;
 
 /** @internal Caches the token, so that all connections of a client share one renewal. */
@@ -35,7 +35,7 @@ export class Credentials {
     return (this.#pending ??= this.#request().finally(() => (this.#pending = undefined)));
   }
 
-  /** A gateway has rejected this token. */
+  /** Discards a token that a gateway has rejected. */
   discard(token: string | undefined): void {
     if (token === this.#token) this.#renewAtMs = 0;
   }
@@ -65,7 +65,7 @@ function lifetimeMs(token: string): number {
     const { exp, iat = 0 } = JSON.parse(atob(token.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"))) as { exp: number; iat?: number };
     const totalMs = (exp - iat) * 1000;
     const leftMs = exp * 1000 - Date.now();
-    // The local clock counts only if it is plausible.
+    // The local clock is used only if it is plausible.
     return (leftMs > 0 && leftMs < totalMs ? leftMs : totalMs) || Infinity;
   } catch {
     return Infinity;

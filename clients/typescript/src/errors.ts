@@ -56,7 +56,7 @@ export class NotFoundError extends TaffrailError {
   override name = "NotFoundError";
 }
 
-/** The lock of a queue record has ended, so the record is delivered again. */
+/** The lock of a queue record has expired or was released, so the record is delivered again. */
 export class LockLostError extends TaffrailError {
   override name = "LockLostError";
 }

@@ -9,7 +9,7 @@ export interface ClientOptions {
   token?: TokenSource;
   /** How long a request or a first connection is retried. The default is 30,000. */
   timeoutMs?: number;
-  /** After how long without a response the client tries another gateway. The default is 15,000. */
+  /** The time without a response after which the client tries another gateway. The default is 15,000. */
   silenceMs?: number;
   /** Called with each failure that the client retries. */
   onRetry?: (error: TaffrailError) => void;
@@ -39,7 +39,7 @@ export class Gateways {
     return this.#urls[this.#index]!;
   }
 
-  /** Prepares the next attempt. Several users may report the same failure. */
+  /** Prepares the next attempt. Several callers may report the same failure. */
   failed(url: string, token: string | undefined, error: TaffrailError): void {
     if (error.status === 401) this.credentials.discard(token);
     else if (error.retryable && error.status !== 429 && url === this.url) this.#index = (this.#index + 1) % this.#urls.length;

@@ -7,8 +7,7 @@ const CHECK_MS = 1_000;
 
 /**
  * @internal Renews a job's lock until the job has finished. Resolves with an error if the lock is lost first.
- *
- * @param disconnected of the connection that delivered the job
+ * @param disconnected signals the close of the connection that delivered the job
  */
 export async function keepLock(renew: () => Promise<void>, lockMs: number, disconnected: AbortSignal, finished: AbortSignal): Promise<LockLostError | undefined> {
   const intervalMs = lockMs / RENEWALS_PER_LOCK;

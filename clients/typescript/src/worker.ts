@@ -10,7 +10,7 @@ import { type Settlement, Settlements } from "./settlements.js";
 const LOCK_MS_MAX = 12 * 3_600_000;
 const DELAY_MS_MAX = 7 * 24 * 3_600_000;
 const REASON_LENGTH_MAX = 500;
-/** Its code does not distinguish this error from that of a subscription which a stopping gateway has ended. */
+/** The error code does not distinguish a deleted queue from a subscription that a stopping gateway has ended. */
 const QUEUE_DELETED_TITLE = "Group not found";
 
 export type Job<V = unknown> = Omit<WorkQueueRecord, "value"> & { value: V };

@@ -47,7 +47,7 @@ after(async () => {
   rmSync(project, { recursive: true });
 });
 
-// The user is new, and reaches each gateway a moment later.
+// The user is new, and takes a moment to reach each gateway.
 for (const url of urls) await until(() => adminAt(url)("GET", "/topics").then(Boolean, () => false));
 await admin("POST", "~/topics", { topic_name: TOPIC, partitions_count: 1 });
 const producer = new Taffrail(urls, { token: (await admin("POST", "~/api-keys", {})).key, timeoutMs: 60_000 });
@@ -58,7 +58,7 @@ async function open(page) {
   return tab;
 }
 
-/** Runs in both places. */
+/** Runs in both Node.js and the browser. */
 async function follow({ module, gateways, tokenUrl, topic }) {
   const client = await import(module);
   const state = (globalThis.state = { values: [], retries: [], isLive: false, stop: new AbortController() });

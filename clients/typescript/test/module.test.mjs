@@ -1,4 +1,4 @@
-// What can be checked without a gateway.
+// Tests that need no gateway.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { it } from "node:test";

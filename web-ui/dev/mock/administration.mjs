@@ -1,4 +1,4 @@
-// Definitions of topics, deletions of records and settings of brokers, as the public API has them.
+// Mocks the public API for topic definitions, record deletion and broker settings.
 import { PLAN_ID } from "./plans.mjs";
 import { brokers, changed, partitionsOf, topic, topicNames } from "./world.mjs";
 
@@ -67,7 +67,7 @@ function give(owner, changes) {
   }
 }
 
-/** The answer's status and body; null for what it does not know. */
+/** The response's status and body; null for an unknown route. */
 export function administration(route, name, text, query) {
   const isDryRun = query.get("dry_run") === "true";
   switch (route) {

@@ -1,4 +1,4 @@
-// Two clusters of Kafka Connect: one with a failed task, and one that does not answer.
+// Two Kafka Connect clusters: one with a failed task, and one that does not respond.
 const WORKERS = ["10.0.4.1:8083", "10.0.4.2:8083"];
 const TRACE = `org.apache.kafka.connect.errors.ConnectException: Exiting WorkerSinkTask due to unrecoverable exception.
 \tat org.apache.kafka.connect.runtime.WorkerSinkTask.deliverMessages(WorkerSinkTask.java:632)

@@ -1,4 +1,4 @@
-// A drill of a cluster of three: a record every few milliseconds, and a pause where the leader moves.
+// A failover test on three brokers: a record every few milliseconds, and a gap while the leader moves.
 const STEADY_MS = 1000;
 const ELECTED_MS = 11.4;
 const GAP_MS = 17.8;

@@ -1,11 +1,11 @@
-// A record that is followed: appended, replicated and acknowledged in the time that a cluster of three would take.
+// A traced record, which is appended, replicated and acknowledged with the timing of a three-broker cluster.
 import { setTimeout as after } from "node:timers/promises";
 import { parsed, send } from "./publicApi.mjs";
 import { chance, partitionsOf } from "./world.mjs";
 
 const GATEWAY = 901;
 
-/** Streams what is known, as a gateway does, a line at a time. */
+/** Streams the trace one line at a time, as a gateway does. */
 export async function follow(topic, key, text, response) {
   const receivedMs = Date.now();
   const { offset } = send(topic, { key, value: parsed(text) });

@@ -1,4 +1,4 @@
-// The live connection of the mock: a snapshot, then what changed, once a second; and as often a beat.
+// The mock's live connection: a snapshot, then the changes and a heartbeat once a second.
 import { WebSocketServer } from "ws";
 import * as views from "./views.mjs";
 
@@ -18,7 +18,7 @@ const reads = {
   series: (params) => views.series(params),
 };
 
-/** RFC 7396, backwards: the patch that makes `after` of `before`; undefined when they are the same. */
+/** The merge patch (RFC 7396) from `before` to `after`; undefined if they are equal. */
 export function difference(before, after) {
   if (JSON.stringify(before) === JSON.stringify(after)) return undefined;
   const areObjects = [before, after].every((value) => typeof value === "object" && value !== null && !Array.isArray(value));

@@ -1,4 +1,4 @@
-// As much of the public API as the dashboard calls.
+// Mocks the part of the public API that the dashboard calls.
 import { administration } from "./administration.mjs";
 import { PLAN_ID } from "./plans.mjs";
 import { brokers, chance, changed, group, groupDetail, groupNames, nowMs, partitionsOf, topicNames } from "./world.mjs";
@@ -21,7 +21,7 @@ export function record(topic, partition, offset) {
   return { topic, partition, offset: Number(offset), timestamp: new Date(nowMs() - 1000 * chance(topic, partition, n) * 300).toISOString(), key: n % 11 === 0 ? null : `c-${n % 913}`, value, headers: n % 3 === 0 ? { trace: `7f${(n * 7919).toString(16)}`, source: "web" } : {} };
 }
 
-/** @param asked what the request says beside the topic: key, value, headers and partition */
+/** Appends a record with the request's key, value and headers. */
 export function send(topic, { key = null, value = null, headers = {} }) {
   if (!topicNames().includes(topic)) {
     changed.made.push(topic);
@@ -34,7 +34,7 @@ export function send(topic, { key = null, value = null, headers = {} }) {
   return made;
 }
 
-/** JSON where a text is some, as the API reads it. */
+/** Parses the text if it is JSON, as the API does. */
 export function parsed(text) {
   try {
     return JSON.parse(text);
@@ -45,7 +45,7 @@ export function parsed(text) {
 
 const bytesOf = (value) => (value === null ? null : value.base64 !== undefined ? value : { base64: Buffer.from(typeof value === "string" ? value : JSON.stringify(value)).toString("base64") });
 
-/** As the API does it: bytes are `{"base64"}`, and all keys and values when asked for so. */
+/** Encodes as the API does: binary data is `{"base64"}`, as are all keys and values on request. */
 export function encoded(record, query) {
   return { ...record, key: query.get("key_format") === "base64" ? bytesOf(record.key) : record.key, value: query.get("value") === "base64" ? bytesOf(record.value) : record.value };
 }
@@ -58,7 +58,7 @@ function page(topic, query) {
 
 const TABLE_KEYS = 40;
 
-/** The latest record of each key, which are always the same ones. */
+/** The latest record of each key, from a fixed set of keys. */
 function table(topic, query) {
   const prefix = query.get("prefix") ?? "";
   const records = Array.from({ length: TABLE_KEYS }, (_, n) => ({ ...record(topic, n % 3, BigInt(1000 + 17 * n)), key: `c-${n + 100}` }));
@@ -118,7 +118,7 @@ function settingsOf(topic) {
   });
 }
 
-/** Answers what is below /v3/clusters/ID and /topics; null for what it does not know. */
+/** Handles requests below /v3/clusters/ID and /topics; null for an unknown route. */
 export function answer(method, url, text, key = null) {
   const path = url.pathname.split("/").slice(1).map(decodeURIComponent);
   const asked = () => JSON.parse(text || "{}");

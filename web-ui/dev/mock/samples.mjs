@@ -1,4 +1,4 @@
-// What the gateway would learn of a topic by reading some of it.
+// Mocks the samples that the gateway reads from a topic.
 import { record } from "./publicApi.mjs";
 import { chance, changed, nowMs, partitionsOf, topic as topicOf, topicNames } from "./world.mjs";
 
@@ -18,7 +18,7 @@ export function keySample(topic, recordsMax) {
     const part = { startOffset, endOffset, fromOffset: String(first), toOffset: endOffset, records: size, withoutKey: 0, problem: null };
     for (let step = 0; step < size; step += 1) {
       const made = changed.made.includes(topic) ? (changed.sent.get(topic)?.[step] ?? { key: null }) : record(topic, Number(id), first + BigInt(step));
-      // Every third order is one customer's, who is always in the same partition.
+      // Every third order belongs to one customer, who is always in the same partition.
       const key = made.key !== null && id === "3" && step % 3 === 0 ? "c-hot" : made.key;
       bytes += 190;
       if (key === null) part.withoutKey += 1;
@@ -38,7 +38,7 @@ export function keySample(topic, recordsMax) {
 
 const BUCKETS = 60;
 
-/** Busier by day than by night, and each stretch the same whenever it is looked at. */
+/** Busier by day than by night. Each interval always has the same count. */
 export function volume(name, query) {
   if (!topicNames().includes(name)) return null;
   const toMs = Number(query.to ?? nowMs());

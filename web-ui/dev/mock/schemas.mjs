@@ -1,4 +1,4 @@
-// The schema registry of the mock: a few subjects that can be changed, and a rule as simple as Avro's most frequent one.
+// The mock's schema registry: a few mutable subjects, and only Avro's most common compatibility rule.
 import { topicNames } from "./world.mjs";
 
 const MADE_MS = Date.UTC(2026, 10, 3, 9, 30);
@@ -47,7 +47,7 @@ function row(subject) {
   return { subject, version: shown.version, id: shown.id, schemaType: shown.schemaType ?? "AVRO", compatibility: levelOf(subject), hasOwnCompatibility: levels.has(subject), deleted: latest === undefined };
 }
 
-/** Why the draft does not read old records: a field without a default that they lack. */
+/** Why the draft cannot read old records: it has a field without a default that they lack. */
 function objections(subject, draft) {
   const latest = present(subject).at(-1);
   if (latest === undefined || draft.schemaType !== "AVRO") return [];
@@ -76,7 +76,7 @@ function remove(subject, version, isPermanent) {
   return ok(chosen.map((each) => each.version));
 }
 
-/** Answers the registry's paths; null for all others. */
+/** Handles the registry's paths; null for all others. */
 export function registry(method, url, text) {
   const path = url.pathname.split("/").slice(1).map(decodeURIComponent);
   const [kind, name, , version, leaf] = path;

@@ -1,4 +1,4 @@
-// A search as the gateway runs it: records as they are found, and four times a second how far it is.
+// A search like the gateway's: it streams records as they are found, and its progress four times a second.
 import { encoded, one } from "./publicApi.mjs";
 import { changed, partitionsOf } from "./world.mjs";
 

@@ -1,4 +1,4 @@
-// Answers to statements: the mock knows which topic one names, and no SQL.
+// Mock query results. Only the topic name is extracted from a statement; no SQL is evaluated.
 import { problem, record } from "./publicApi.mjs";
 import { topicNames } from "./world.mjs";
 

@@ -1,4 +1,4 @@
-// What the gateway would answer below /ui/v1, of the cluster in world.mjs.
+// The gateway's responses below /ui/v1 for the cluster in world.mjs.
 import { readFileSync } from "node:fs";
 import { brokers, chance, group, groupDetail, groupNames, nodes, nowMs, partitionsOf, rate, topic, topicNames } from "./world.mjs";
 
@@ -20,7 +20,10 @@ const EVENTS = [
   (n) => ({ type: "NODE_FENCED", kind: "node", subject: `broker ${1 + (n % 5)}`, who: "controller 2", why: "CONNECTION_CLOSED", before: { fenced: false }, after: { fenced: true }, text: `Broker ${1 + (n % 5)} went down` }),
 ];
 
-/** An index is an entry of the log and, in its lowest bits, a number within it: now and then a broker goes, and its partitions get leaders. */
+/**
+ * An index is a log entry's index, with the event's number in its lowest bits. Periodically a broker fails, and its
+ * partitions get new leaders.
+ */
 const NUMBER_BITS = 20n;
 const ENTRY_EVERY = 23;
 const TOGETHER = 7;
@@ -94,7 +97,7 @@ export function groups(query) {
 
 export const groupView = (name) => (groupNames().includes(name) ? { ...groupDetail(name), standing: name === "billing" ? behind(nowMs()) : null, readPerS: 8_100, writtenPerS: 9_000 } : null);
 
-/** A batch job that takes long, and one whose coordinator has lost it. */
+/** A long-running batch job, and a hanging transaction. */
 export function transactions() {
   const held = (topic, partition, startOffset, records) => ({ topic, partition, startOffset, records });
   const items = [
@@ -115,7 +118,7 @@ const behind = (at) => ({
   name: "billing",
 });
 
-/** With PROBLEMS=1 the cluster has one of each kind. */
+/** With PROBLEMS=1, the cluster has one problem of each kind. */
 const problems = (at) => [
   ...(process.env.PROBLEMS
     ? [

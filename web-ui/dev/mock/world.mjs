@@ -1,5 +1,5 @@
-// A cluster that does not exist: the same every time it is asked, so that two screenshots differ only by the page.
-// Time stands in for chance: every number is a function of a name and a second.
+// A deterministic mock cluster, so that two screenshots differ only if the page does. Every number is a function of a
+// name and a second, instead of being random.
 
 const START_MS = Date.UTC(2026, 10, 21, 9, 30, 0);
 const TOPICS = 2_400;
@@ -8,7 +8,7 @@ const DOMAINS = ["orders", "payments", "inventory", "shipping", "billing", "cata
 const KINDS = ["events", "commands", "changelog", "dlq", "snapshots", "enriched", "raw"];
 const TEAMS = ["warehouse", "fraud", "mailer", "indexer", "reporting", "ledger", "ml-features", "exporter"];
 
-/** A number in 0..1 that belongs to these words. */
+/** A deterministic number from 0 to 1 for these words. */
 export function chance(...words) {
   let hash = 2166136261;
   for (const char of words.join("|")) hash = Math.imul(hash ^ char.charCodeAt(0), 16777619);
@@ -18,7 +18,7 @@ export function chance(...words) {
   return (hash >>> 0) / 4294967296;
 }
 
-/** A rate that sways around its mean like traffic does, with a short burst now and then. */
+/** A rate that fluctuates around its mean like real traffic, with occasional short bursts. */
 export function rate(name, mean, atMs) {
   const second = Math.floor(atMs / 1000);
   const slow = Math.sin(second / 173 + chance(name, "phase") * 6.3) * 0.18 + Math.sin(second / 41 + chance(name) * 6.3) * 0.09;
@@ -37,7 +37,7 @@ const settings = new Map();
 const moves = new Map();
 
 export const brokers = ["1", "2", "3", "4", "5"].map((id, index) => ({ id, host: `broker-${id}.lab`, rack: ["north", "south", "east"][index % 3] }));
-/** What was done to the mock since it began; topics that were made have only the records that were sent to them. */
+/** The changes to the mock since it started. Created topics have only the records that were sent to them. */
 export const changed = { draining, deleted, settings, moves, made: [], sent: new Map() };
 
 function topicSeed(index) {

@@ -1,4 +1,4 @@
-// Users and what they may do, through the public API (docs/guides/authorization.md).
+// Users and their permissions, through the public API (docs/guides/authorization.md).
 import type { Operation } from "../session/session";
 import { within } from "./admin";
 import type { Change } from "./change";
@@ -95,6 +95,6 @@ export const createKey = (clusterId: string, user: string, label: string, expire
 });
 export const deleteKey = (clusterId: string, id: string): Change => ({ method: "DELETE", path: within(clusterId, "api-keys", id), isPlanned: true });
 
-/** Whether a user may do that, and why. */
+/** Whether a user is authorized for an operation, and why. */
 export const verdictOn = (user: string, operation: Operation, type: ResourceType, name: string, host = "127.0.0.1"): Promise<Verdict> =>
   getJson<Verdict>(`/ui/v1/access?${new URLSearchParams({ user, operation, type, name, host }).toString()}`);

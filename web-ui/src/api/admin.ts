@@ -105,7 +105,7 @@ export const deleteGroup = (clusterId: string, group: string): Change => ({
   isPlanned: true,
 });
 
-/** One that hangs is ended in its partition, since no coordinator knows its id. */
+/** A hanging transaction is aborted in its partition, because no coordinator knows its id. */
 export const abortTransaction = (clusterId: string, { id, producerId, partitions: [held] }: OpenTransaction): Change => ({
   method: "DELETE",
   path: id == null && held !== undefined ? within(clusterId, "topics", held.topic, "partitions", held.partition, "transactions", producerId) : within(clusterId, "transactions", id ?? ""),

@@ -1,10 +1,10 @@
-/** A change that has not been made yet: what would be sent, so that it can be shown, copied, and then sent. */
+/** A request that has not been sent yet, so that it can be shown and copied first. */
 export interface Change {
   method: "POST" | "PUT" | "PATCH" | "DELETE";
   path: string;
-  /** A file is sent as it is. */
+  /** A file is sent unchanged. */
   body?: unknown;
-  /** Sent as it is, in place of a body in JSON. */
+  /** Sent unchanged, instead of a JSON body. */
   text?: string;
   headers?: Record<string, string>;
   /** Whether the route is destructive, and so supports `dry_run` and `plan_id`. */

@@ -1,14 +1,14 @@
-// Connectors of Kafka Connect, as the gateway passes them on (docs/reference/dashboard-api.md).
+// Kafka Connect connectors, as proxied by the gateway (docs/reference/dashboard-api.md).
 import type { Change } from "./change";
 import { getJson } from "./http";
 import type { Maybe } from "./types";
 
 export interface ConnectorTask {
   id: number;
-  /** In Kafka's words, such as RUNNING. */
+  /** As Kafka names it, such as RUNNING. */
   state: string;
   worker: Maybe<string>;
-  /** Why it has failed, as Java prints it. */
+  /** The Java stack trace of its failure. */
   trace: Maybe<string>;
 }
 
@@ -26,7 +26,7 @@ export interface Connector {
 export interface ConnectCluster {
   id: number;
   address: string;
-  /** Why its connectors are not known. */
+  /** Why its connectors are unknown. */
   problem: Maybe<string>;
   total: number;
   connectors: Connector[];

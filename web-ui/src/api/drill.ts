@@ -1,6 +1,6 @@
 import type { Change } from "./change";
 
-/** What moving a leader cost, in milliseconds (docs/reference/dashboard-api.md). */
+/** The result of a failover test, in milliseconds (docs/reference/dashboard-api.md). */
 export interface DrillReport {
   fromBroker: number;
   toBroker: number;
@@ -9,7 +9,7 @@ export interface DrillReport {
   usualGapMs: number;
   came: number;
   failed: number;
-  /** When each record came through, from the request on; negative before it. */
+  /** When each record arrived, relative to the request; negative before it. */
   arrivalsMs: number[];
 }
 

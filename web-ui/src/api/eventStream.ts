@@ -1,4 +1,4 @@
-// Server-sent events from a request that can be stopped and that tells why it was refused, which EventSource does not.
+// Server-sent events over a request that can be aborted and, unlike EventSource, reports why it was rejected.
 import { prefix } from "./gateway";
 import { problemOf, Refused } from "./http";
 
@@ -7,7 +7,7 @@ export interface StreamEvent {
   data: string;
 }
 
-/** Cuts a text that arrives in parts into its events. */
+/** Splits a text stream into events. */
 export class EventParser {
   private rest = "";
 
@@ -18,7 +18,7 @@ export class EventParser {
   }
 }
 
-/** Null for a comment, and for a block that only sets the time until a reconnect. */
+/** Null for a comment, and for a block that only sets the reconnection delay. */
 function eventOf(block: string): StreamEvent | null {
   let event = "message";
   const data: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * The path below which a proxy serves the gateway; empty without one. What the browser loaded this script from has it,
- * so no proxy must say it.
+ * The path prefix below which a proxy serves the gateway; empty without one. It is derived from this script's URL, so
+ * the proxy need not report it.
  */
 export function prefixOf(script: string): string {
   return /^(.*)\/ui\/(?:assets|src)\//.exec(new URL(script).pathname)?.[1] ?? "";
@@ -8,7 +8,7 @@ export function prefixOf(script: string): string {
 
 export const prefix = prefixOf(import.meta.url);
 
-/** Where programs find the gateway too. */
+/** The gateway's base URL, which other clients also use. */
 export const gatewayAddress = (): string => location.origin + prefix;
 
 export const openSocket = (path: string): WebSocket => new WebSocket(gatewayAddress().replace(/^http/, "ws") + path);

@@ -1,7 +1,7 @@
 import { prefix } from "./gateway";
 import type { Problem } from "./types";
 
-/** The gateway, or what lies before it, said no; its reason in words for people. */
+/** An error response from the gateway or a proxy, with a human-readable reason. */
 export class Refused extends Error {
   constructor(readonly problem: Problem) {
     super(problem.detail);
@@ -54,7 +54,7 @@ export async function problemOf(response: Response): Promise<Problem> {
   }
 }
 
-/** No address can have a part named . or .. and a browser would ask for something else. */
+/** A URL cannot contain a . or .. segment, because the browser would resolve it to another path. */
 const FOLDER = /\/(\.{1,2})(?=[/?]|$)/;
 
 async function answerTo(method: string, path: string, body?: unknown, signal?: AbortSignal, more: Record<string, string> = {}): Promise<string> {
@@ -79,13 +79,13 @@ async function answerTo(method: string, path: string, body?: unknown, signal?: A
   return response.text();
 }
 
-/** Sends a request and gives its answer's body; undefined where there is none (204). */
+/** Sends a request and returns the response body; undefined if there is none (204). */
 export async function send<T>(method: string, path: string, body?: unknown, signal?: AbortSignal, headers?: Record<string, string>): Promise<T> {
   const text = await answerTo(method, path, body, signal, headers);
   return (text === "" ? undefined : JSON.parse(text)) as T;
 }
 
-/** For answers that carry what users stored, which no parser may touch. */
+/** For responses with user data, which must not pass through a JSON parser. */
 export function getText(path: string, signal?: AbortSignal): Promise<string> {
   return answerTo("GET", path, undefined, signal);
 }

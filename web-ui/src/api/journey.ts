@@ -6,7 +6,7 @@ import type { Maybe } from "./types";
 export type JourneyState = "sent" | "waiting" | "acknowledged" | "settled" | "refused";
 export type StageName = "received" | "topic_made" | "sent" | "appended" | "synced" | "replicated" | "readable" | "acknowledged";
 
-/** A step, in µs since the gateway received the record: not yet at the first, done at the second. */
+/** A step, which happened between the two times, in µs since the gateway received the record. */
 export interface Stage {
   name: StageName;
   broker: Maybe<number>;
@@ -22,7 +22,7 @@ export interface Standing {
   followers: Record<string, Maybe<string>>;
 }
 
-/** All that is known of a record's way by now (docs/reference/dashboard-api.md). */
+/** The trace of a record so far (docs/reference/dashboard-api.md). */
 export interface Journey {
   state: JourneyState;
   topic: string;
@@ -44,7 +44,7 @@ export interface Journey {
 
 export const followPath = (topic: string) => `/ui/v1/topics/${encodeURIComponent(topic)}/follow`;
 
-/** Sends a record and tells what is known of it, whenever that is more. */
+/** Sends a record and reports each update of its trace. */
 export async function followRecord(topic: string, key: string, value: string, onJourney: (journey: Journey) => void, signal: AbortSignal): Promise<void> {
   const response = await fetch(prefix + followPath(topic), { method: "POST", body: value, headers: { "Content-Type": "application/json", ...keyHeader(key) }, signal });
   if (!response.ok || response.body === null) throw new Refused(await problemOf(response));

@@ -1,7 +1,7 @@
 import { getJson } from "./http";
 import type { Maybe } from "./types";
 
-/** How the newest records of a topic spread over keys and partitions (docs/reference/dashboard-api.md). */
+/** The distribution of a topic's newest records over keys and partitions (docs/reference/dashboard-api.md). */
 export interface KeySample {
   topic: string;
   recordsMax: number;

@@ -6,21 +6,22 @@ export interface Produced {
   timestamp: string;
 }
 
-/** A request as it is sent, and as the page shows it. */
+/** A request, as it is both sent and displayed. */
 export interface ProduceRequest {
-  /** Below the gateway's address, with its query. */
+  /** Relative to the gateway's base URL, including the query. */
   path: string;
   headers: Record<string, string>;
   body: string;
 }
 
 export async function produce({ path, headers, body }: ProduceRequest): Promise<Produced> {
-  // A browser would name its own type for a text, and a type of CloudEvents or lines is read as such.
+  // For a string body, the browser would set its own content type. A CloudEvents or line-delimited type changes how the
+  // body is parsed.
   const response = await send<Produced & { results?: Produced[] }>("POST", path, new File([body], "record"), undefined, headers);
   return response.results?.[0] ?? response;
 }
 
-/** A header has bytes of Latin-1 only, and a key any. */
+/** A header can contain only Latin-1, but a key can contain any bytes. */
 export function keyHeader(key: string): Record<string, string> {
   return key === "" ? {} : { "Kafka-Key-Base64": btoa(String.fromCharCode(...new TextEncoder().encode(key))) };
 }

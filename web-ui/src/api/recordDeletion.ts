@@ -18,7 +18,9 @@ export interface DeletedRecords {
   records_count: number;
 }
 
-/** @param before the first record that stays, in the public API's words (docs/reference/admin-api.md) */
+/**
+ * @param before the first record to keep, in the public API's syntax (docs/reference/admin-api.md)
+ */
 export const deleteRecords = (clusterId: string, topic: string, before: string, partition: number | null = null): Change => ({
   method: "POST",
   path: within(clusterId, "topics", topic, "records:delete"),

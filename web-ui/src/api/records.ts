@@ -8,7 +8,7 @@ export interface StoredBytes {
   readonly base64: string;
 }
 
-/** What a schema makes of stored bytes. It is for display: producing it as text would store other bytes. */
+/** Stored bytes decoded with their schema. For display only: producing the text would store different bytes. */
 export interface Decoded {
   readonly schemaId: number;
   readonly json: string;
@@ -60,7 +60,7 @@ export function viewOf(record: StoredRecord, part: "key" | "value"): Displayed {
   return decoded === null ? record[part] : (datum(decoded.json) ?? { json: decoded.json });
 }
 
-/** An answer or a frame whose `records` are records, and whose other members are the API's own. */
+/** Parses a response or frame whose `records` field holds records, and whose other fields are plain JSON. */
 export function parseWithRecords(text: string): Record<string, unknown> & { records?: StoredRecord[] } {
   return Object.fromEntries(membersOf(text).map(([name, source]) => [name, name === "records" ? elementsOf(source).map(parseRecord) : JSON.parse(source)]));
 }
@@ -71,13 +71,13 @@ export function headersOf({ headers, headerList }: StoredRecord): [name: string,
   return membersOf(headers.json).flatMap(([name, source]) => (source.startsWith("[") ? elementsOf(source) : [source]).map((each): [string, StoredBytes | null] => [name, storedBytes(each)]));
 }
 
-/** What is unique within a topic. */
+/** An id that is unique within a topic. */
 export const identity = ({ partition, offset }: Pick<StoredRecord, "partition" | "offset">): string => `${partition}@${offset}`;
 
 export interface RecordPage {
   records: StoredRecord[];
   next: string;
-  /** Of a page whose range has an end. */
+  /** Present for a page whose range has an end. */
   searched?: { reason: "end" | "limit" | "time" };
 }
 
@@ -86,14 +86,17 @@ export interface ReadQuery {
   /** A time or a token, exclusive. */
   to?: string | undefined;
   limit: number;
-  /** One, several of them, or `*` for all where a search by key would read fewer. */
+  /** One or several partitions, or `*` to read all where a search by key would read fewer. */
   partition?: number | number[] | "*" | undefined;
   /** Conditions of a live tail. */
   filter?: string[] | undefined;
   search?: string[] | undefined;
 }
 
-/** Keys and values come as their bytes: only these tell a text from JSON that looks the same. Beside them comes the JSON of those that have a schema. */
+/**
+ * Requests keys and values as bytes, because only those distinguish text from JSON that looks the same. Data with a
+ * schema also comes as decoded JSON.
+ */
 export const BYTES = { key_format: "base64", value: "base64", decoded: "1" };
 
 export function readPath(topic: string, query: ReadQuery, door: "records" | "ws"): string {
@@ -108,7 +111,7 @@ export function readPath(topic: string, query: ReadQuery, door: "records" | "ws"
   return `/topics/${encodeURIComponent(topic)}/${door}?${params}`;
 }
 
-/** A page with the records of all partitions by their time. */
+/** A page with the records of all partitions, ordered by time. */
 export async function readRecords(topic: string, query: ReadQuery, signal: AbortSignal): Promise<RecordPage> {
   return parseWithRecords(await getText(readPath(topic, query, "records"), signal)) as unknown as RecordPage;
 }

@@ -22,7 +22,7 @@ export interface SubjectRow {
   version: number;
   id: number;
   schemaType: Language;
-  /** What is in force for it. */
+  /** The effective compatibility level. */
   compatibility: Level;
   hasOwnCompatibility: boolean;
   deleted: boolean;
@@ -32,7 +32,7 @@ export interface SchemaVersion {
   subject: string;
   version: number;
   id: number;
-  /** Left out for Avro. */
+  /** Omitted for Avro. */
   schemaType?: Language;
   schema: string;
   references?: Reference[];
@@ -41,10 +41,10 @@ export interface SchemaVersion {
   deleted?: boolean;
 }
 
-/** All of one subject; without versions when it is not registered yet. */
+/** A subject's versions and settings. It has no versions if it is not registered yet. */
 export interface Subject {
   name: string;
-  /** The oldest first, also the deleted ones. */
+  /** Oldest first, including deleted versions. */
   versions: SchemaVersion[];
   compatibility: Level;
   hasOwnCompatibility: boolean;
@@ -64,11 +64,11 @@ export interface Suggestion {
   schemaType: Language;
   schema: string;
   records: number;
-  /** What it is not sure of. */
+  /** The uncertainties of the suggestion. */
   notes: string[];
 }
 
-/** The key of everything that a change of the registry may change. */
+/** The query key of all data that a registry change can affect. */
 export const SCHEMAS_KEY = ["schemas"];
 
 export const languageOf = (version: Pick<SchemaVersion, "schemaType">): Language => version.schemaType ?? "AVRO";
@@ -108,7 +108,7 @@ export async function readUsers(subject: string, version: number, signal?: Abort
   return users.flat();
 }
 
-/** What speaks against a draft; empty when it could be registered. Throws when it is no schema. */
+/** The draft's incompatibilities; empty if it could be registered. Throws if it is not a valid schema. */
 export async function objectionsTo(subject: string, draft: Draft, signal?: AbortSignal): Promise<string[]> {
   const answer = await send<{ messages: string[] }>("POST", `/compatibility${pathOf(subject)}/versions?verbose=true`, draft, signal);
   return answer.messages;
@@ -118,18 +118,22 @@ export const readSuggestion = (topic: string, signal?: AbortSignal): Promise<Sug
 
 export const register = (subject: string, draft: Draft): Change => ({ method: "POST", path: `${pathOf(subject)}/versions`, body: draft });
 
-/** @param level null for the registry's */
+/**
+ * @param level null for the registry's default
+ */
 export const changeCompatibility = (subject: string, level: Level | null): Change =>
   level === null ? { method: "DELETE", path: configOf(subject), isPlanned: true } : { method: "PUT", path: configOf(subject), body: { compatibility: level }, isPlanned: true };
 
-/** @param version null for all of them */
+/**
+ * @param version null for all versions
+ */
 export const deleteSchemas = (subject: string, version: number | null, isPermanent: boolean): Change => ({
   method: "DELETE",
   path: `${pathOf(subject)}${version === null ? "" : `/versions/${version}`}${isPermanent ? "?permanent=true" : ""}`,
   isPlanned: true,
 });
 
-/** Which records of which topic have schemas of that subject, by the names that serializers give; null for another name. */
+/** The topic and record part that use the subject, by the serializers' naming convention; null for any other name. */
 export function placeOf(subject: string): { topic: string; part: "values" | "keys" } | null {
   const found = /^([\w.-]+)-(value|key)$/.exec(subject);
   return found === null ? null : { topic: found[1]!, part: found[2] === "key" ? "keys" : "values" };

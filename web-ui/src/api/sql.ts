@@ -1,7 +1,7 @@
 import { Refused, send } from "./http";
 import type { Problem } from "./types";
 
-/** JSON and numbers beyond 53 bits are text, so that no parser rounds them; lists and structures are nested. */
+/** JSON and numbers beyond 53 bits are strings, so that no parser rounds them. Lists and structs are nested. */
 export type Cell = null | boolean | number | string | Cell[] | { [name: string]: Cell };
 
 export interface SqlColumn {
@@ -10,22 +10,24 @@ export interface SqlColumn {
   numeric: boolean;
 }
 
-/** The answer to a statement (docs/reference/dashboard-api.md). */
+/** The result of a statement (docs/reference/dashboard-api.md). */
 export interface SqlAnswer {
   columns: SqlColumn[];
   rows: Cell[][];
   /** Whether there are more rows than these. */
   more: boolean;
-  /** How many were read. */
+  /** The number of records read. */
   records: number;
-  /** What was not read, and what did not fit into its column. */
+  /** Warnings about data that was not read, or did not fit its column. */
   notes: string[];
 }
 
-/** @param recordsMax how many of its newest records are read of each topic; 0 for all */
+/**
+ * @param recordsMax how many of each topic's newest records to read; 0 for all
+ */
 export async function askSql(sql: string, recordsMax: number, signal: AbortSignal): Promise<SqlAnswer> {
   const answer = await send<SqlAnswer | Problem>("POST", "/ui/v1/sql", { sql, max_records: recordsMax }, signal);
-  // What fails after some seconds has no status of its own any more.
+  // An error after the first few seconds arrives in the body, because the status was already sent.
   if (!("rows" in answer)) throw new Refused(answer);
   return answer;
 }

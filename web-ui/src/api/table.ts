@@ -7,7 +7,7 @@ import type { Topic } from "./types";
 export type TableTopic = Pick<Topic, "name" | "id">;
 
 export interface TableQuery {
-  /** How the keys begin. */
+  /** The key prefix. */
   prefix: string;
   /** Where the last page ended. */
   from: string | undefined;
@@ -33,10 +33,12 @@ export interface KeyAddress {
 
 const pathOf = (topic: string, { segment, format }: KeyAddress) => `/topics/${encodeURIComponent(topic)}/table/${encodeURIComponent(segment)}${format === undefined ? "" : `?key_format=${format}`}`;
 
-/** Only as long as the record is the latest one: what others have written since is not replaced. */
+/** Makes the write conditional on the record still being the latest, so that a concurrent write is not overwritten. */
 const whileLatest = ({ id }: TableTopic, { partition, offset }: StoredRecord) => ({ "If-Match": `"${partition}-${offset}-${id}"` });
 
-/** @param before the record to replace, whose schema encodes the value; null where the key must have none */
+/**
+ * @param before the record to replace, whose schema encodes the value; null if the key must not exist
+ */
 export const writeKey = (topic: TableTopic, key: KeyAddress, value: string, before: StoredRecord | null): Change => ({
   method: "PUT",
   path: pathOf(topic.name, key) + (before?.decodedValue == null ? "" : `${key.format === undefined ? "?" : "&"}value_schema_id=${before.decodedValue.schemaId}`),

@@ -7,7 +7,7 @@ export interface TailHandlers {
   records(records: StoredRecord[]): void;
   /** The server skipped records because this page was too slow. */
   skipped(): void;
-  /** It has all that was there, and waits for what comes. */
+  /** Called when the tail has reached the end of the log. */
   caughtUp?(): void;
   state(state: TailState, detail?: string): void;
 }
@@ -21,7 +21,7 @@ interface TailFrame {
 
 const RETRY_MS = 1_000;
 
-/** Follows a topic through its public socket, and goes on where it was when the socket breaks. */
+/** Follows a topic over its public WebSocket, and resumes at its position after a disconnect. */
 export function tail(topic: string, query: ReadQuery, handlers: TailHandlers): () => void {
   let socket: WebSocket | null = null;
   let isOver = false;

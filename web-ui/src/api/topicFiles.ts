@@ -1,4 +1,4 @@
-// Topics without their records, as files that can be kept and sent back (docs/reference/admin-api.md).
+// Topic definitions, as files that can be exported and imported (docs/reference/admin-api.md).
 import { within } from "./admin";
 import type { Change } from "./change";
 import { getJson } from "./http";
@@ -8,7 +8,7 @@ export interface TopicDefinition {
   name: string;
   partitions: number;
   replicas: number;
-  /** Those that the topic has of its own. */
+  /** The topic's overrides. */
   settings: Record<string, string>;
 }
 
@@ -28,7 +28,7 @@ export interface ImportedTopic {
   changes: Difference[];
 }
 
-/** Null is the cluster's value. */
+/** Null means the cluster default. */
 export interface Difference {
   name: string;
   before: string | null;

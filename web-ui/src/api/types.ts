@@ -1,6 +1,7 @@
-// The dashboard's own API as the gateway serves it below /ui/v1. Offsets and counts of records are strings, since they
-// have 64 bits and JavaScript's numbers 53; times are ms since 1970; what is keyed is an object, so that patches apply.
-// A patch that makes something null takes it out (RFC 7396), so what may be null may also be missing: ask with `== null`.
+// The dashboard's API, which the gateway serves below /ui/v1. Offsets and record counts are strings, because they have
+// 64 bits and JavaScript's numbers only 53. Times are epoch milliseconds. Keyed collections are objects, so that merge
+// patches apply. A patch removes a field that becomes null (RFC 7396), so a nullable field may also be missing: test it
+// with `== null`.
 
 export type Maybe<T> = T | null | undefined;
 
@@ -8,23 +9,23 @@ export type Level = "ok" | "warn" | "bad";
 
 export interface Health {
   level: Level;
-  /** How many of the sentences describe a problem; an older gateway does not say. */
+  /** How many of the sentences describe a problem. Omitted by older gateways. */
   problems?: number;
   sentences: string[];
-  /** What needs attention, the most harmful first; an older gateway does not say. */
+  /** The problems, the most severe first. Omitted by older gateways. */
   details?: HealthProblem[];
 }
 
 export type ProblemPage = "broker" | "brokers" | "topic" | "topics" | "group" | "groups" | "queues" | "topology" | "events" | "connectors";
 
-/** Something that is wrong; a note may be left as it is. */
+/** A problem. One with the level note needs no action. */
 export interface HealthProblem {
   level: "note" | "warn" | "bad";
   what: string;
   sinceMs: Maybe<number>;
   effect: string;
   advice: string;
-  /** The page that helps, and the name of what it shows. */
+  /** The relevant page, and the name of the resource that it shows. */
   page: ProblemPage;
   name: Maybe<string>;
 }
@@ -56,11 +57,11 @@ export interface WorstLag {
   partition: number;
   records: string;
   seconds: Maybe<number>;
-  /** Of the group; an older gateway does not say. */
+  /** The group's member count. Omitted by older gateways. */
   members?: number;
 }
 
-/** What flows through brokers; unknown where none of them tells it. */
+/** Broker throughput; unknown until a broker reports it. */
 export interface Throughput {
   recordsInPerS: Maybe<number>;
   bytesInPerS: Maybe<number>;
@@ -155,13 +156,13 @@ export interface Topic {
   replicationFactor: number;
   underReplicated: number;
   offline: number;
-  /** Unknown while no log of it is open. */
+  /** Unknown while none of its logs is open. */
   sizeBytes: Maybe<number>;
   recordsInPerS: number;
   bytesInPerS: number;
   /** -1 when unlimited, as without "delete" in the policy. */
   retentionMs: number;
-  /** Of each partition; -1 when unlimited. */
+  /** Per partition; -1 when unlimited. */
   retentionBytes: number;
   /** "delete", "compact", both with a comma, or empty. */
   cleanupPolicy: string;
@@ -185,15 +186,15 @@ export interface Partition {
   endOffset: Maybe<string>;
   sizeBytes: Maybe<number>;
   replicaLag: Record<string, { records: Maybe<string>; seconds: Maybe<number> }>;
-  /** Only of a compacted topic, while its leader tells it. */
+  /** Present only for a compacted topic whose leader reports it. */
   compaction?: Maybe<Compaction>;
 }
 
-/** How far the leader's log is compacted; what is written now is not counted. */
+/** The compaction progress of the leader's log, excluding the active segment. */
 export interface Compaction {
   cleanBytes: number;
   dirtyBytes: number;
-  /** When it was compacted last. */
+  /** The time of the last compaction. */
   compactedMs: Maybe<number>;
   savedBytes: number;
   /** Why it cannot be compacted now. */
@@ -205,7 +206,7 @@ export interface TopicDetail extends Topic {
   groups: Record<string, { state: string; lagRecords: Maybe<string>; lagSeconds: number | null }>;
   /** False if `groups` may lack some, because they were not measured. */
   groupsComplete?: boolean;
-  /** What the user may do with it; an older gateway does not say. */
+  /** The operations that the user may perform on it. Omitted by older gateways. */
   allowed?: string[];
 }
 
@@ -236,7 +237,7 @@ export interface GroupPartition {
   records: Maybe<string>;
   seconds: Maybe<number>;
   member: Maybe<string>;
-  /** Since when its member has committed nothing although there is something to read. */
+  /** Since when its member has committed nothing although there are records to read. */
   stuckSinceMs?: Maybe<number>;
 }
 
@@ -249,7 +250,7 @@ export interface GroupDetail {
   assignor: Maybe<string>;
   members: Record<string, GroupMember>;
   partitions: GroupPartition[];
-  /** Why it is behind, or what else is wrong with it. */
+  /** Why the group is lagging, or its other problem. */
   standing?: Maybe<HealthProblem>;
   readPerS?: Maybe<number>;
   writtenPerS?: Maybe<number>;
@@ -265,14 +266,14 @@ export interface GroupDetail {
 export interface HeldPartition {
   topic: string;
   partition: number;
-  /** Of its first record there. */
+  /** The offset of the transaction's first record in the partition. */
   startOffset: Maybe<string>;
-  /** What readers of committed records cannot reach. */
+  /** The offsets that `read_committed` consumers cannot read yet. */
   records: Maybe<string>;
 }
 
 export interface OpenTransaction {
-  /** Missing when no coordinator knows it: it hangs, in one partition. */
+  /** Missing for a hanging transaction, which no coordinator tracks and which is listed per partition. */
   id: Maybe<string>;
   producerId: string;
   producerEpoch: number;
@@ -298,7 +299,7 @@ export interface ClusterEvent {
   subject: string;
   who: Maybe<string>;
   why: Maybe<string>;
-  /** Text, or whatever JSON the change was about. */
+  /** A string, or the JSON of the changed state. */
   before: unknown;
   after: unknown;
   text: string;
@@ -318,7 +319,7 @@ export interface Series {
   series: Record<string, (number | null)[]>;
 }
 
-/** problem+json (RFC 9457), as every door of the gateway answers what it refuses. */
+/** problem+json (RFC 9457), the error format of every gateway API. */
 export interface Problem {
   title: string;
   status: number;

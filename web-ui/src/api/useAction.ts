@@ -5,7 +5,7 @@ import type { Problem } from "./types";
 export interface Action<Input, Result> {
   run: (input: Input) => void;
   isRunning: boolean;
-  /** Of the last run. */
+  /** The result of the last run. */
   result: Result | undefined;
   problem: Problem | null;
   reset: () => void;

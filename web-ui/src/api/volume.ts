@@ -1,6 +1,6 @@
 import { getJson } from "./http";
 
-/** How many records a topic got in each stretch of time (docs/reference/dashboard-api.md). */
+/** The number of records that a topic received in each interval (docs/reference/dashboard-api.md). */
 export interface Volume {
   fromMs: number;
   bucketMs: number;
@@ -10,14 +10,14 @@ export interface Volume {
   exact?: boolean;
 }
 
-/** What a finger or an unsteady hand can hit. */
+/** The minimum width of a touch target. */
 const BAR_PX = 24;
-/** Between the edges of the page and the bars, on both sides. */
+/** The total horizontal margin between the page edges and the bars. */
 const PAGE_EDGES_PX = 82;
 const BARS_MIN = 8;
 const BARS_MAX = 40;
 
-/** As many bars as fit the page's width, so that all of them are in sight. */
+/** The number of bars that fit the page's width. */
 function barsInSight(): number {
   const widthPx = (document.querySelector("main")?.clientWidth ?? window.innerWidth) - PAGE_EDGES_PX;
   return Math.max(BARS_MIN, Math.min(BARS_MAX, Math.floor(widthPx / BAR_PX)));

@@ -6,12 +6,12 @@ import { useNow } from "./useNow";
 
 const TICK_MS = 60_000;
 
-/** The time of day, with the date when that is not today's. */
+/** The time of day, with the date if it is not today. */
 export function timeWords(timeMs: number, nowMs: number): string {
   return day(timeMs) === day(nowMs) ? clock(timeMs) : `${day(timeMs)} ${clock(timeMs)}`;
 }
 
-/** Stands above every page while the gateway is silent. */
+/** A banner above every page while the gateway does not respond. */
 export function ConnectionLost() {
   const { isLost, heardMs } = useLinkStatus();
   const nowMs = useNow(TICK_MS);

@@ -5,7 +5,7 @@ import styles from "./Shell.module.css";
 const SHOWN_MAX = 3;
 const DISMISSED = "taffrail.open-listeners-seen";
 
-/** The first few of them, each node once: "gateway 1: HTTP at …, KAFKA at …"; and how many more there are. */
+/** Summarizes the first few listeners by node, as in "gateway 1: HTTP at …, KAFKA at …", and counts the rest. */
 export function inShort(listeners: string[]): string {
   const byNode = new Map<string, string[]>();
   for (const listener of listeners.slice(0, SHOWN_MAX)) {

@@ -2,7 +2,7 @@ import type { ErrorComponentProps } from "@tanstack/react-router";
 import { Button } from "../design/Controls";
 import { Empty } from "../design/Panel";
 
-/** The rest of the dashboard stays usable beside a page that failed. */
+/** Replaces a failed page, so that the rest of the dashboard stays usable. */
 export function PageFailed({ error }: ErrorComponentProps) {
   return (
     <div role="alert">

@@ -20,7 +20,9 @@ interface Target {
   open: () => void;
 }
 
-/** Goes anywhere by a few letters: pages, topics, schemas, groups, brokers. The cluster is searched by the server. */
+/**
+ * The command palette, which navigates to pages, topics, schemas, groups and brokers. The server searches the cluster.
+ */
 export function Palette({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState("");
   const [chosen, setChosen] = useState("");
@@ -58,7 +60,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
     Theme: THEMES.filter((theme) => fits(`theme ${theme}`)).map((theme) => ({ name: `Theme: ${theme}`, open: () => chooseTheme(theme) })),
   };
   const targets = new Map<string, Target>(Object.entries(sections).flatMap(([section, found]) => found.map((target) => [`${section} ${target.name}`, target] as const)));
-  // What was chosen may be gone from the results, which come later than the letters.
+  // The selected item may no longer be in the results, which arrive after the input.
   const marked = targets.has(chosen) ? chosen : (targets.keys().next().value ?? "");
 
   const open = (value: string) => {
@@ -82,13 +84,13 @@ export function Palette({ onClose }: { onClose: () => void }) {
       label="Go to"
       shouldFilter={false}
       value={marked}
-      // While letters are typed the list marks what it has, which is of the letters before.
+      // While the user types, the list still shows the previous results, so its selection is ignored.
       onValueChange={(value) => !isSearching && setChosen(value)}
       overlayClassName={styles.veil}
       contentClassName={styles.palette}
       aria-describedby={undefined}
       onKeyDown={(event) => {
-        // Enter right behind the last letter waits for what that letter finds.
+        // Enter immediately after typing waits for the results of the current input.
         if (event.key !== "Enter" || !isSearching) return;
         event.preventDefault();
         setEntered(true);

@@ -22,7 +22,7 @@ const loadPalette = () => import("./Palette");
 const Palette = lazy(() => loadPalette().then((module) => ({ default: module.Palette })));
 const Help = lazy(() => import("./Help").then((module) => ({ default: module.Help })));
 
-/** Soon after the page is there, so that what is typed right behind ⌘K finds the palette open. */
+/** The palette is preloaded soon after the page, so that input right after ⌘K is not lost. */
 const PALETTE_AFTER_MS = 1_500;
 
 const THEME_NAMES = { auto: "Auto", light: "Light", dark: "Dark" };
@@ -119,7 +119,7 @@ export function Shell() {
   );
 }
 
-/** Also what was typed into the address by hand, and is no encoding. */
+/** Tolerates a manually typed URL that is not validly encoded. */
 function decoded(segment: string): string {
   try {
     return decodeURIComponent(segment);
@@ -128,7 +128,7 @@ function decoded(segment: string): string {
   }
 }
 
-/** What a tab of the browser is called: the thing that the page is about, or the page. */
+/** The browser tab's title: the page's resource, or else the page's name. */
 export function pageName(path: string): string {
   const [page = "overview", thing] = path.split("/").filter((segment) => segment !== "").map(decoded);
   if (thing !== undefined) return page === "brokers" ? `Broker ${thing}` : thing;
@@ -154,7 +154,7 @@ function NavLink({ entry, badge: shown }: { entry: Entry; badge: number | null }
   );
 }
 
-/** The cluster in a sentence, worst first. Without a connection its state is unknown. */
+/** The cluster's health in one sentence, the most severe problem first. It is unknown without a connection. */
 function HealthLine({ overview, isLost }: { overview: Overview | undefined; isLost: boolean }) {
   if (isLost) {
     return (

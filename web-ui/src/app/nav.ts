@@ -3,7 +3,7 @@ import { mayOnCluster, type Operation, type Session } from "../session/session";
 
 type ToPath = Extract<keyof RegisteredRouter["routesByPath"], "/" | "/topics" | "/schemas" | "/groups" | "/queues" | "/transactions" | "/connectors" | "/webhooks" | "/brokers" | "/events" | "/playground" | "/follow" | "/sql" | "/topology" | "/reassign" | "/settings" | "/security">;
 
-/** The key that goes with K, as this machine's keyboard has it. */
+/** The modifier key for K on this platform. */
 export const MODIFIER = /Mac|iP/.test(navigator.userAgent) ? "⌘" : "Ctrl";
 
 /** The pages that have an entry in the side navigation, the palette, and a `g` shortcut. */
@@ -12,9 +12,9 @@ export interface Entry {
   name: string;
   key: string;
   icon: string;
-  /** What one must be allowed to do on the cluster, or the page has nothing to show. */
+  /** The cluster permission without which the page has nothing to show. */
   needs?: Operation;
-  /** Whether it is about Kafka Connect, which not every cluster has beside it. */
+  /** Whether the page requires Kafka Connect, which not every cluster has. */
   isOfConnect?: true;
 }
 
@@ -55,5 +55,5 @@ export const SECTIONS: { name: string; entries: Entry[] }[] = [
 
 export const ENTRIES = SECTIONS.flatMap((section) => section.entries);
 
-/** Whether the page has something to show to this user here. */
+/** Whether the page is available to this user on this cluster. */
 export const isOffered = ({ needs, isOfConnect }: Entry, session: Session): boolean => (needs === undefined || mayOnCluster(session, needs)) && (isOfConnect !== true || session.hasConnect === true);

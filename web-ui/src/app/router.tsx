@@ -7,8 +7,8 @@ import { Gate } from "../session/Gate";
 import { NotFound } from "./NotFound";
 import { PageFailed } from "./PageFailed";
 
-// Every page is an address, with all that was chosen on it. What an address says is checked here, once: a page may
-// rely on its search parameters, and a link that does not fit them does not compile.
+// Every page's state is in its URL, which is validated once, here. A page can therefore rely on its search parameters,
+// and a link that does not match them does not compile.
 
 const text = (value: unknown): string | undefined => (typeof value === "string" && value !== "" ? value : typeof value === "number" ? String(value) : undefined);
 const oneOf = <T extends string>(value: unknown, allowed: readonly T[]): T | undefined => allowed.find((each) => each === value);
@@ -18,7 +18,7 @@ const number = (value: unknown): number | undefined => {
   return value !== undefined && value !== "" && Number.isFinite(parsed) ? parsed : undefined;
 };
 
-/** Leaves out what is not chosen, so that addresses stay short. */
+/** Omits unset parameters, so that URLs stay short. */
 function chosen<T extends object>(search: T): { [Name in keyof T]?: Exclude<T[Name], undefined> } {
   return Object.fromEntries(Object.entries(search).filter(([, value]) => value !== undefined)) as never;
 }
@@ -69,7 +69,7 @@ const topicPartitions = createRoute({
   component: lazyRouteComponent(() => import("../pages/topic/Partitions"), "Partitions"),
 });
 
-/** The page of records checks its own words, so that the first page of the dashboard does not load what knows them. */
+/** The records page validates its own parameters, so that the initial page load does not include its parser. */
 const texts = <Name extends string>(search: Record<string, unknown>, ...names: Name[]) => Object.fromEntries(names.map((name) => [name, text(search[name])])) as Record<Name, string | undefined>;
 const aboutTopic = (search: Record<string, unknown>) => chosen(texts(search, "topic"));
 const formats = (search: Record<string, unknown>) => texts(search, "as", "keyAs") as { as: Format | undefined; keyAs: Format | undefined };

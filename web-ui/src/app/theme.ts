@@ -19,7 +19,7 @@ export function chooseTheme(theme: Theme): void {
     if (theme === "auto") localStorage.removeItem(KEY);
     else localStorage.setItem(KEY, theme);
   } catch {
-    // Storage may be forbidden; the choice then lasts as long as the page.
+    // Storage may be blocked. The choice then lasts only until the page is reloaded.
   }
   for (const watcher of watchers) watcher();
 }

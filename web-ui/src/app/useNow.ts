@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 
-/** This page's clock, as often as asked for. */
+/** The current time, updated at the given interval. */
 export function useNow(everyMs: number): number {
   const [nowMs, setNow] = useState(() => Date.now());
   useEffect(() => {

@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 
 const WAIT_MS = 300;
 
-/** The text once typing pauses. */
+/** The text, debounced until typing pauses. */
 export function useSettled(text: string): string {
   const [settled, setSettled] = useState(text);
   useEffect(() => {

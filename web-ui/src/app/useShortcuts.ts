@@ -4,7 +4,7 @@ import { ENTRIES } from "./nav";
 
 const CHORD_MS = 1_200;
 
-/** Whether keys go into a text, where a letter is a letter. */
+/** Whether the target is a text input, in which shortcuts do not apply. */
 export function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && (target.isContentEditable || ["INPUT", "TEXTAREA", "SELECT"].includes(target.tagName));
 }
@@ -17,7 +17,7 @@ export function useShortcuts({ onPalette, onHelp }: { onPalette: () => void; onH
     act.current = { onPalette, onHelp };
   });
   useEffect(() => {
-    // Times count from when the page was opened, where 0 would be just now.
+    // Event times count from the page load, so 0 could be mistaken for a recent key press.
     let chordBeganMs = -Infinity;
     const onKey = (event: KeyboardEvent) => {
       if ((event.metaKey || event.ctrlKey) && event.key.toLowerCase() === "k") {

@@ -4,7 +4,7 @@ import io.taffrail.kernel.config.NodeFacts;
 import io.taffrail.kernel.config.SettingsReview;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.protocol.client.NodeAddress;
-import io.taffrail.protocol.server.FurtherListener;
+import io.taffrail.protocol.server.AdditionalListener;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,20 +14,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The broker's startup configuration, resolved once and then immutable.
+ *
  * @param nodeId from 0 to 999
  * @param host the address to listen on
  * @param port the port to listen on; 0 selects a free port
  * @param advertisedHost the host that clients connect to
  * @param advertisedPort the port that clients connect to; 0 for the bound port
- * @param furtherListeners additional listeners, for clients that reach the broker under another
- * name
+ * @param additionalListeners additional listeners, for clients that reach the broker under another
+ *     name
  * @param rack the broker's rack, for replica placement; null if none
  * @param logDirectories one per disk
  * @param controllers the addresses of all controllers
  * @param loops the number of event loops that run the partitions
  * @param properties Kafka's broker settings, such as {@code num.partitions}
  * @param maintenanceMs the interval of log maintenance: deferred syncs, file deletion and
- * checkpoints
+ *     checkpoints
  * @param diskFreeBytesMin the free space below which producers are rejected; -1 for the default
  * @param acceptedLosses the tokens of the startup checks that the operator overrides
  */
@@ -37,7 +38,7 @@ public record BrokerConfig(
         int port,
         String advertisedHost,
         int advertisedPort,
-        List<FurtherListener> furtherListeners,
+        List<AdditionalListener> additionalListeners,
         @Nullable String rack,
         List<Path> logDirectories,
         List<NodeAddress> controllers,
@@ -54,9 +55,9 @@ public record BrokerConfig(
             throw new IllegalArgumentException(
                     "node id " + nodeId + " is outside the broker range 0 to 999");
         }
-        FurtherListener.requireReachable("broker " + nodeId, advertisedHost);
+        AdditionalListener.requireReachable("broker " + nodeId, advertisedHost);
         SettingsReview.require(properties);
-        furtherListeners = List.copyOf(furtherListeners);
+        additionalListeners = List.copyOf(additionalListeners);
         if (logDirectories.isEmpty()) {
             throw new IllegalArgumentException("no log directory is configured: set at least one");
         }
@@ -73,13 +74,14 @@ public record BrokerConfig(
 
     /**
      * The properties that the broker reports about itself.
+     *
      * @param endpoints the advertised endpoints; empty before the broker listens
      */
     NodeFacts facts(List<Endpoint> endpoints) {
         var listeners = new ArrayList<String>();
         listeners.add(Endpoint.KAFKA + "://" + host + ":" + port);
-        for (FurtherListener further : furtherListeners) {
-            listeners.add(further.name() + "://" + further.host() + ":" + further.port());
+        for (AdditionalListener additional : additionalListeners) {
+            listeners.add(additional.name() + "://" + additional.host() + ":" + additional.port());
         }
         return new NodeFacts(
                 nodeId,

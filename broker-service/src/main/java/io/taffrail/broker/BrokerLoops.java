@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The event loops that own the broker's state.
+ *
  * @param link runs the controller link
  * @param isr sends ISR change proposals
  * @param schemas reads the schema registry's topic
@@ -42,7 +43,7 @@ record BrokerLoops(Loop link, Loop isr, Loop schemas, Loop checkpoints, List<Loo
                 clock,
                 failure -> {
                     LOG.error("unexpected error in {}; shutting down this broker", name, failure);
-                    OwnProcess.endBroken();
+                    OwnProcess.exitAfterBug();
                 });
     }
 

@@ -1,10 +1,10 @@
 package io.taffrail.broker;
 
 import io.taffrail.broker.api.BrokerHandlers;
-import io.taffrail.broker.api.RegistryTopic;
 import io.taffrail.broker.api.WireIsrProposals;
 import io.taffrail.broker.api.WirePeers;
 import io.taffrail.broker.api.WireReplicaReports;
+import io.taffrail.broker.api.WireSchemaLog;
 import io.taffrail.broker.link.FetchersByLoop;
 import io.taffrail.broker.partition.CoalescedWork;
 import io.taffrail.broker.partition.Compactor;
@@ -66,7 +66,7 @@ public final class BrokerNode implements AutoCloseable {
     private static final long RETRY_MS = 100;
 
     /** The first of four lanes, between the lanes to the controller and those to other brokers. */
-    private static final int TRANSACTION_LANES = 4;
+    private static final int FIRST_TRANSACTION_LANE = 4;
 
     private final BrokerConfig config;
     private final Clock clock;
@@ -79,7 +79,7 @@ public final class BrokerNode implements AutoCloseable {
     private final ReplicationThrottle throttle;
     private final Traffic traffic = new Traffic();
     private final IsrChanges isrChanges;
-    private final CoalescedWork<Boolean> news = new CoalescedWork<>();
+    private final CoalescedWork<Boolean> metadataRefreshes = new CoalescedWork<>();
     private final NodeSecurity security;
     private final NodeClient client;
     private final ControllerLink link;
@@ -92,7 +92,7 @@ public final class BrokerNode implements AutoCloseable {
     private @Nullable FetchersByLoop fetchers;
     private volatile @Nullable Compactor compactor;
     private volatile @Nullable Queues queues;
-    private @Nullable BrokerDoor door;
+    private @Nullable BrokerListeners listeners;
     private volatile List<Endpoint> endpoints = List.of();
     private volatile PeriodicTasks.Settings settings;
 
@@ -120,10 +120,11 @@ public final class BrokerNode implements AutoCloseable {
         this.settings = PeriodicTasks.Settings.of(configs(MetadataImage.EMPTY));
         this.loops = BrokerLoops.start(config.loops(), clock);
         this.pauseDetector =
-                new PauseDetector(clock, SilenceBounds.ofBrokerMs(MetadataImage.EMPTY));
+                new PauseDetector(clock, LeadershipTimeouts.pauseLimitMs(MetadataImage.EMPTY));
         this.contacts =
                 new LastContacts(
-                        SilenceBounds.deposedLeader(MetadataImage.EMPTY), PeriodicTasks.BEAT_MS);
+                        LeadershipTimeouts.deposedLeader(MetadataImage.EMPTY),
+                        PeriodicTasks.TICK_MS);
         this.throttle = new ReplicationThrottle(config.nodeId(), clock);
         this.security = security;
         ClientConfig named = ClientConfig.named("broker-" + config.nodeId());
@@ -202,8 +203,8 @@ public final class BrokerNode implements AutoCloseable {
                 isrChanges.follow(image);
                 compacting.follow(CompactorSettings.of(image, configs(image)));
             });
-            link.fenceWhile(following::leadsInVain);
-            link.whenToldToServe(contacts::toldToServe);
+            link.fenceWhile(following::leadsOfflinePartition);
+            link.whenUnfenced(contacts::onConfirmed);
             fetchers = replicas;
             queues =
                     WireQueuePorts.start(
@@ -226,13 +227,13 @@ public final class BrokerNode implements AutoCloseable {
                             this::configs,
                             access,
                             this::compactorActivity,
-                            new TransactionPartitions(client, link::image, TRANSACTION_LANES),
+                            new TransactionPartitions(client, link::image, FIRST_TRANSACTION_LANE),
                             observer,
                             clock,
                             new SplittableRandom(clock.nanoTime()));
             var audits = AuditTrail.through(link);
-            door =
-                    BrokerDoor.open(
+            listeners =
+                    BrokerListeners.open(
                             config,
                             AuditedHandler.around(listener.guests(), audits, clock),
                             AuditedHandler.around(handlers, audits, clock),
@@ -241,7 +242,7 @@ public final class BrokerNode implements AutoCloseable {
                             clock,
                             observer,
                             security);
-            endpoints = door.endpoints();
+            endpoints = listeners.endpoints();
             listener.openedAt(endpoints);
             new PeriodicTasks(
                             loops,
@@ -273,20 +274,24 @@ public final class BrokerNode implements AutoCloseable {
                 contacts,
                 this::isActive,
                 link::nodeEpoch,
-                () -> news.join(link::refresh),
+                () -> metadataRefreshes.join(link::refresh),
                 () -> settings.replicaLagMaxMs(),
                 traffic,
                 disk,
                 new SchemaChecks(
                         new RegistryReader(
                                 loops.schemas(),
-                                new RegistryTopic(
-                                        config.nodeId(), client, peers, link::image, this::first),
+                                new WireSchemaLog(
+                                        config.nodeId(),
+                                        client,
+                                        peers,
+                                        link::image,
+                                        this::firstPartition),
                                 link::refresh)));
     }
 
     /** Partition 0 of the topic with that ID, if this broker hosts it. */
-    private @Nullable Partition first(UUID topicId) {
+    private @Nullable Partition firstPartition(UUID topicId) {
         Partitions local = partitions;
         return local == null ? null : local.find(topicId, 0);
     }
@@ -300,8 +305,8 @@ public final class BrokerNode implements AutoCloseable {
         EffectiveConfigs now = configs(image);
         settings = PeriodicTasks.Settings.of(now);
         throttle.follow(image, now);
-        pauseDetector.allow(SilenceBounds.ofBrokerMs(image));
-        contacts.follow(SilenceBounds.deposedLeader(image));
+        pauseDetector.setPauseLimit(LeadershipTimeouts.pauseLimitMs(image));
+        contacts.follow(LeadershipTimeouts.deposedLeader(image));
     }
 
     private EffectiveConfigs configs(MetadataImage image) {
@@ -376,12 +381,12 @@ public final class BrokerNode implements AutoCloseable {
 
     /** The bound port, or -1 if the broker is not listening. */
     public int port() {
-        BrokerDoor open = door;
+        BrokerListeners open = listeners;
         return open == null ? -1 : open.port();
     }
 
     public long heldRequestBytes() {
-        BrokerDoor open = door;
+        BrokerListeners open = listeners;
         return open == null ? 0 : open.heldRequestBytes();
     }
 
@@ -394,11 +399,11 @@ public final class BrokerNode implements AutoCloseable {
             return;
         }
         if (store == null || store.prepareShutdown()) {
-            ControlledShutdown.take(link, partitions);
+            ControlledShutdown.run(link, partitions);
         }
         link.close();
-        if (door != null) {
-            door.close();
+        if (listeners != null) {
+            listeners.close();
         }
         if (fetchers != null) {
             fetchers.close();

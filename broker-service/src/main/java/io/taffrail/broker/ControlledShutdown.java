@@ -35,9 +35,10 @@ final class ControlledShutdown {
 
     /**
      * Waits, with a timeout, until leadership has moved.
+     *
      * @param partitions null if not created yet
      */
-    static void take(ControllerLink link, @Nullable Partitions partitions) {
+    static void run(ControllerLink link, @Nullable Partitions partitions) {
         try {
             link.leave()
                     .thenCompose(_ ->
@@ -60,6 +61,7 @@ final class ControlledShutdown {
 
     /**
      * Closes the logs cleanly so that the next start needs no recovery.
+     *
      * @param compactor stopped first, because it reads the logs
      * @param logs null if not opened yet
      */

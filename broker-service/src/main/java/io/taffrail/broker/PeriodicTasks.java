@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class PeriodicTasks {
 
     /** The interval between checks for a process pause. */
-    static final long BEAT_MS = 100;
+    static final long TICK_MS = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTasks.class);
 
@@ -40,12 +40,13 @@ final class PeriodicTasks {
     private final LogDirStore logs;
     private final Supplier<Settings> settings;
     private final long maintenanceMs;
-    private int pausesTold;
+    private int pausesLogged;
     private long sinceRetentionMs;
-    private boolean hasRetained;
+    private boolean hasRunRetention;
 
     /**
      * The broker settings that these tasks use, from the latest image.
+     *
      * @param replicaLagMaxMs {@code replica.lag.time.max.ms}
      * @param retentionCheckMs {@code log.retention.check.interval.ms}
      * @param producerExpirationMs {@code producer.id.expiration.ms}
@@ -84,9 +85,9 @@ final class PeriodicTasks {
     /** Starts all tasks; they stop with their loop. Thread-safe. */
     void begin() {
         loop.schedule(maintenanceMs, this::maintain);
-        retainLater();
-        checkIsrsLater();
-        loop.execute(this::keepVigil);
+        scheduleRetention();
+        scheduleIsrCheck();
+        loop.execute(this::checkLiveness);
         checkpointLoop.execute(() -> repeat(logs::refreshSpace, SPACE_CHECK_MS));
         checkpointLoop.execute(() -> repeat(logs::eraseDeleted, ERASE_MS));
     }
@@ -96,40 +97,40 @@ final class PeriodicTasks {
         checkpointLoop.schedule(intervalMs, () -> repeat(task, intervalMs));
     }
 
-    private void keepVigil() {
-        if (contacts.beat()) {
+    private void checkLiveness() {
+        if (contacts.tick()) {
             partitions.checkDoubts();
         }
-        if (pauseDetector.beat()) {
-            int asOf = pauseDetector.suspicions();
-            if (asOf != pausesTold) {
-                pausesTold = asOf;
+        if (pauseDetector.tick()) {
+            int asOf = pauseDetector.pauseCount();
+            if (asOf != pausesLogged) {
+                pausesLogged = asOf;
                 LOG.warn(
                         "this broker was paused: writes are not acknowledged until it has confirmed the partition leaders");
             }
             link.refresh()
                     .thenAccept(known -> {
                         if (known) {
-                            pauseDetector.assure(partitionLoops, asOf);
+                            pauseDetector.confirm(partitionLoops, asOf);
                         }
                     });
         }
-        loop.schedule(BEAT_MS, this::keepVigil);
+        loop.schedule(TICK_MS, this::checkLiveness);
     }
 
-    private void checkIsrsLater() {
+    private void scheduleIsrCheck() {
         loop.schedule(
                 Math.max(1, settings.get().replicaLagMaxMs() / 2),
                 () -> {
                     partitions.checkIsrs();
-                    checkIsrsLater();
+                    scheduleIsrCheck();
                 });
     }
 
     /** Waits in steps, so that a new interval takes effect before the old one has elapsed. */
-    private void retainLater() {
+    private void scheduleRetention() {
         long intervalMs = settings.get().retentionCheckMs();
-        long waitMs = hasRetained ? intervalMs : Math.min(intervalMs, FIRST_RETENTION_MS);
+        long waitMs = hasRunRetention ? intervalMs : Math.min(intervalMs, FIRST_RETENTION_MS);
         long stepMs = Math.clamp(waitMs - sinceRetentionMs, 1, maintenanceMs);
         loop.schedule(
                 stepMs,
@@ -137,10 +138,10 @@ final class PeriodicTasks {
                     sinceRetentionMs += stepMs;
                     if (sinceRetentionMs >= waitMs || logs.isSpaceScarce()) {
                         sinceRetentionMs = 0;
-                        hasRetained = true;
+                        hasRunRetention = true;
                         partitions.maintain(settings.get().producerExpirationMs());
                     }
-                    retainLater();
+                    scheduleRetention();
                 });
     }
 

@@ -1,7 +1,7 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.SignIn;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,7 @@ final class AclChecks {
 
     /** Kafka's protocol reveals neither super users nor groups, so the caller has to confirm. */
     static void requireNoLockout(List<AclBinding> acls, AclPermissionType harmful) {
-        Optional<String> caller = SignIn.present().user();
+        Optional<String> caller = CommandConfig.current().user();
         if (caller.isEmpty()) {
             return;
         }

@@ -1,12 +1,12 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.access.AclPreset;
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 final class AclCommand {
 
     /** The arguments that specify ACLs, shared by add and remove. */
-    static final class About {
+    static final class AclArguments {
         @Parameters(
                 index = "0",
                 paramLabel = "USER",
@@ -214,7 +214,7 @@ final class AclCommand {
 
     @Command(name = "list", description = "List ACLs.", mixinStandardHelpOptions = true)
     int list(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Option(
                             names = "--user",
@@ -244,24 +244,24 @@ final class AclCommand {
                 "  operator  (can describe everything, but cannot read records)"
             },
             mixinStandardHelpOptions = true)
-    int add(@Mixin Cluster on, @Mixin Output as, @Mixin About about)
+    int add(@Mixin TargetCluster on, @Mixin Output as, @Mixin AclArguments arguments)
             throws ExecutionException, InterruptedException {
-        List<AclBinding> bindings = about.bindings();
+        List<AclBinding> bindings = arguments.bindings();
         bindings.forEach(AclChecks::requireEffective);
-        if (!about.isForced) {
+        if (!arguments.isForced) {
             AclChecks.requireNoLockout(bindings, AclPermissionType.DENY);
         }
         try (Admin admin = on.admin()) {
-            if (about.planned.isDryRun()) {
+            if (arguments.planned.isDryRun()) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
                 // This fails if the cluster has no authorizer.
                 found(admin, List.of());
             }
-            if (about.planned.confirm(Plan.of("add_acls", "acls", bindings))) {
+            if (arguments.planned.confirm(Plan.of("add_acls", "acls", bindings))) {
                 Futures.forEach(bindings, admin.createAcls(bindings).values()::get, _ -> {});
             }
         }
-        print(as, bindings, about.planned);
+        print(as, bindings, arguments.planned);
         return 0;
     }
 
@@ -269,24 +269,24 @@ final class AclCommand {
             name = "remove",
             description = "Remove ACLs. Use the same arguments as for `acl add`.",
             mixinStandardHelpOptions = true)
-    int remove(@Mixin Cluster on, @Mixin Output as, @Mixin About about)
+    int remove(@Mixin TargetCluster on, @Mixin Output as, @Mixin AclArguments arguments)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             List<AclBindingFilter> filters =
-                    about.bindings().stream().map(AclBinding::toFilter).toList();
+                    arguments.bindings().stream().map(AclBinding::toFilter).toList();
             List<AclBinding> removed = found(admin, filters);
             if (removed.isEmpty()) {
                 throw new CommandFailure(
                         "No ACL matches these arguments exactly. List the ACLs with"
                                 + " `taffrail acl list`.");
             }
-            if (!about.isForced) {
+            if (!arguments.isForced) {
                 AclChecks.requireNoLockout(removed, AclPermissionType.ALLOW);
             }
-            if (about.planned.isDryRun()) {
+            if (arguments.planned.isDryRun()) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
             }
-            boolean isApplied = about.planned.confirm(Plan.of("delete_acls", "acls", removed));
+            boolean isApplied = arguments.planned.confirm(Plan.of("delete_acls", "acls", removed));
             print(
                     as,
                     isApplied
@@ -294,7 +294,7 @@ final class AclCommand {
                                     .all()
                                     .get()
                             : removed,
-                    about.planned);
+                    arguments.planned);
         }
         return 0;
     }

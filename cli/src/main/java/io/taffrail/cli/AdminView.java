@@ -2,7 +2,7 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Futures;
 import io.taffrail.plan.ClusterView;
-import io.taffrail.plan.Partition;
+import io.taffrail.plan.PlannedPartition;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,11 +29,11 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 record AdminView(Admin admin, boolean isReadCommitted) implements ClusterView {
 
-    static Partition planned(TopicPartition partition) {
-        return new Partition(partition.topic(), partition.partition());
+    static PlannedPartition planned(TopicPartition partition) {
+        return new PlannedPartition(partition.topic(), partition.partition());
     }
 
-    static TopicPartition kafka(Partition partition) {
+    static TopicPartition kafka(PlannedPartition partition) {
         return new TopicPartition(partition.topic(), partition.number());
     }
 
@@ -50,28 +50,29 @@ record AdminView(Admin admin, boolean isReadCommitted) implements ClusterView {
     }
 
     @Override
-    public Map<Partition, Long> committed(String group) {
-        Map<Partition, Long> offsets = new HashMap<>();
+    public Map<PlannedPartition, Long> committed(String group) {
+        Map<PlannedPartition, Long> offsets = new HashMap<>();
         Committed.of(admin, group)
                 .forEach((partition, offset) -> offsets.put(planned(partition), offset.offset()));
         return offsets;
     }
 
     @Override
-    public Map<Partition, Long> startOffsets(Collection<Partition> partitions) {
+    public Map<PlannedPartition, Long> startOffsets(Collection<PlannedPartition> partitions) {
         return offsets(partitions, OffsetSpec.earliest());
     }
 
     @Override
-    public Map<Partition, Long> endOffsets(Collection<Partition> partitions) {
+    public Map<PlannedPartition, Long> endOffsets(Collection<PlannedPartition> partitions) {
         return offsets(partitions, OffsetSpec.latest());
     }
 
     @Override
-    public Map<Partition, Long> offsetsAt(Collection<Partition> partitions, long timestampMs) {
+    public Map<PlannedPartition, Long> offsetsAt(
+            Collection<PlannedPartition> partitions, long timestampMs) {
         // Get the end offsets first: a record that arrives between the requests is then found by
         // its timestamp.
-        Map<Partition, Long> offsets = endOffsets(partitions);
+        Map<PlannedPartition, Long> offsets = endOffsets(partitions);
         offsets(partitions, OffsetSpec.forTimestamp(timestampMs))
                 .forEach((partition, offset) -> {
                     if (offset >= 0) {
@@ -81,13 +82,14 @@ record AdminView(Admin admin, boolean isReadCommitted) implements ClusterView {
         return offsets;
     }
 
-    private Map<Partition, Long> offsets(Collection<Partition> partitions, OffsetSpec spec) {
+    private Map<PlannedPartition, Long> offsets(
+            Collection<PlannedPartition> partitions, OffsetSpec spec) {
         var options =
                 new ListOffsetsOptions(
                         isReadCommitted
                                 ? IsolationLevel.READ_COMMITTED
                                 : IsolationLevel.READ_UNCOMMITTED);
-        Map<Partition, Long> offsets = new HashMap<>();
+        Map<PlannedPartition, Long> offsets = new HashMap<>();
         Futures.get(
                         admin.listOffsets(
                                         partitions.stream()

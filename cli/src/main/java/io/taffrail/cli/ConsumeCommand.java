@@ -1,10 +1,10 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.schema.ClusterSchemas;
-import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.cli.schema.SchemaDecoder;
 import io.taffrail.plan.OffsetToken;
 import io.taffrail.plan.Position;
 import java.io.PrintStream;
@@ -46,7 +46,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(4);
 
-    @Mixin private Cluster cluster = new Cluster();
+    @Mixin private TargetCluster cluster = new TargetCluster();
     @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")
@@ -125,12 +125,12 @@ final class ConsumeCommand implements Callable<Integer> {
                             + " decode them to JSON with the registry's schemas).")
     private boolean isAsStored;
 
-    private @Nullable ShownRecords shown;
+    private @Nullable SchemaDecoder shown;
 
     @Override
     public Integer call() throws InterruptedException {
         if (!isAsStored) {
-            shown = new ShownRecords(new ClusterSchemas(cluster), !output.isJson());
+            shown = new SchemaDecoder(new ClusterSchemas(cluster), !output.isJson());
         }
         var format = new RecordFormat(pattern);
         translateOffset();
@@ -201,7 +201,7 @@ final class ConsumeCommand implements Callable<Integer> {
             ends = endOffset().findEnds(consumer, partitions);
             starts = start.find(consumer, partitions);
         }
-        new RecordSearch(cluster.requireGateway(), topic, searched, partition, isolation)
+        new GatewaySearch(cluster.requireGateway(), topic, searched, partition, isolation)
                 .run(
                         starts,
                         ends,
@@ -312,7 +312,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     private void print(
             PrintStream out, RecordFormat format, ConsumerRecord<byte[], byte[]> stored) {
-        ConsumerRecord<byte[], byte[]> record = shown == null ? stored : shown.show(stored);
+        ConsumerRecord<byte[], byte[]> record = shown == null ? stored : shown.decode(stored);
         if (output.isJson()) {
             Map<String, @Nullable Object> json = RecordFormat.json(record);
             if (record != stored) {

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Sends records through a gateway, which knows the schema version and the partition of each stored
  * key. One request is in flight, and later records wait for the next one.
  */
-final class GatewaySender implements Sender {
+final class GatewaySender implements ProduceSender {
 
     private static final int BATCH_CHARS = 256 << 10;
 

@@ -1,15 +1,15 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.OffsetToken;
-import io.taffrail.plan.Partition;
 import io.taffrail.plan.Plan;
+import io.taffrail.plan.PlannedPartition;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,8 @@ import picocli.CommandLine.Parameters;
 final class GroupCommand {
 
     @Command(name = "list", description = "List consumer groups.", mixinStandardHelpOptions = true)
-    int list(@Mixin Cluster on, @Mixin Output as) throws ExecutionException, InterruptedException {
+    int list(@Mixin TargetCluster on, @Mixin Output as)
+            throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             var groups = new TreeMap<String, GroupListing>();
             admin.listGroups().all().get().stream()
@@ -92,7 +93,7 @@ final class GroupCommand {
             description = "Show a group's members, offsets and lag.",
             mixinStandardHelpOptions = true)
     int describe(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "GROUP", description = "The group id.") String name)
             throws ExecutionException, InterruptedException {
@@ -197,7 +198,7 @@ final class GroupCommand {
             description = "Delete inactive groups and their committed offsets.",
             mixinStandardHelpOptions = true)
     int delete(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "GROUP", arity = "1..*", description = "The group ids.")
                     List<String> groups,
@@ -210,7 +211,7 @@ final class GroupCommand {
             List<Effect> effects = new ArrayList<>();
             for (String name : names) {
                 requireInactive(admin, name, AclOperation.DELETE);
-                Map<Partition, Long> offsets = new AdminView(admin, true).committed(name);
+                Map<PlannedPartition, Long> offsets = new AdminView(admin, true).committed(name);
                 targets.add(
                         Plan.target(
                                 "consumer_group_id",

@@ -32,8 +32,9 @@ final class GroupLag {
 
     /**
      * The lag of a group in one partition.
+     *
      * @param committed null without a commit; the count then covers the whole log, and the age is
-     * unknown
+     *     unknown
      * @param nextOffset the log has no unread record before this offset
      * @param ageMs the age of the first unread record; 0 if there is none, -1 if it is unknown
      */
@@ -63,7 +64,7 @@ final class GroupLag {
         all.addAll(assigned);
         Map<TopicPartition, Long> starts = offsets(admin, all, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = readableEnds(admin, all);
-        var lags = new TreeMap<TopicPartition, Lag>(GroupLag::inOrder);
+        var lags = new TreeMap<TopicPartition, Lag>(GroupLag::compare);
         for (TopicPartition partition : all) {
             OffsetAndMetadata at = committed.get(partition);
             long next = Math.max(starts.getOrDefault(partition, 0L), at == null ? 0 : at.offset());
@@ -79,7 +80,7 @@ final class GroupLag {
         return lags;
     }
 
-    static int inOrder(TopicPartition one, TopicPartition other) {
+    static int compare(TopicPartition one, TopicPartition other) {
         int byTopic = one.topic().compareTo(other.topic());
         return byTopic != 0 ? byTopic : Integer.compare(one.partition(), other.partition());
     }
@@ -106,11 +107,11 @@ final class GroupLag {
             OffsetSpec spec,
             ListOffsetsOptions options)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-        partitions.forEach(partition -> asked.put(partition, spec));
+        Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+        partitions.forEach(partition -> request.put(partition, spec));
         Map<TopicPartition, Long> found = new HashMap<>();
         for (Map.Entry<TopicPartition, ListOffsetsResultInfo> each :
-                admin.listOffsets(asked, options).all().get().entrySet()) {
+                admin.listOffsets(request, options).all().get().entrySet()) {
             found.put(each.getKey(), each.getValue().offset());
         }
         return found;

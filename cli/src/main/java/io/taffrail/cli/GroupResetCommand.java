@@ -1,12 +1,12 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
-import io.taffrail.plan.Partition;
+import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.plan.PlannedPartition;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.ResetPlan;
 import java.time.Clock;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class GroupResetCommand implements Callable<Integer> {
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "GROUP", description = "The group id.")
@@ -110,7 +110,7 @@ final class GroupResetCommand implements Callable<Integer> {
 
     private ResetPlan.@Nullable Selection selection() {
         List<String> whole = new ArrayList<>();
-        List<Partition> partitions = new ArrayList<>();
+        List<PlannedPartition> partitions = new ArrayList<>();
         for (String each : topics) {
             String[] parts = each.split(":", 2);
             if (parts.length == 1) {
@@ -122,7 +122,7 @@ final class GroupResetCommand implements Callable<Integer> {
                     throw new CommandFailure(
                             "Invalid --topic " + each + ". Use TOPIC or TOPIC:0,1,2.");
                 }
-                partitions.add(new Partition(parts[0], Integer.parseInt(number)));
+                partitions.add(new PlannedPartition(parts[0], Integer.parseInt(number)));
             }
         }
         return topics.isEmpty() ? null : new ResetPlan.Selection(whole, partitions);
@@ -151,7 +151,7 @@ final class GroupResetCommand implements Callable<Integer> {
     }
 
     private static List<String> row(ResetPlan.Move move) {
-        Partition partition = move.partition();
+        PlannedPartition partition = move.partition();
         return List.of(
                 partition.topic(),
                 Integer.toString(partition.number()),
@@ -164,7 +164,7 @@ final class GroupResetCommand implements Callable<Integer> {
     }
 
     private static Map<String, @Nullable Object> json(ResetPlan.Move move) {
-        Partition partition = move.partition();
+        PlannedPartition partition = move.partition();
         var row = new LinkedHashMap<String, @Nullable Object>();
         row.put("topic", partition.topic());
         row.put("partition", partition.number());

@@ -39,8 +39,8 @@ final class LineInput {
 
     void read(Reader text) throws IOException {
         var lines = new TextLines(text);
-        boolean isWatched = System.console() != null && System.console().isTerminal();
-        try (ProgressBar progress = isWatched ? progress() : null) {
+        boolean isTerminal = System.console() != null && System.console().isTerminal();
+        try (ProgressBar progress = isTerminal ? progress() : null) {
             for (String line = lines.next(); line != null; line = lines.next()) {
                 accept(line, "line " + lines.number());
                 if (progress != null) {

@@ -46,7 +46,7 @@ final class MissingTopic {
      * @throws CommandFailure for the first topic that does not exist
      */
     static Map<String, TopicDescription> describe(Admin admin, Collection<String> topics) {
-        var asked =
+        var results =
                 admin.describeTopics(
                                 topics,
                                 new DescribeTopicsOptions().includeAuthorizedOperations(true))
@@ -54,7 +54,7 @@ final class MissingTopic {
         Map<String, TopicDescription> descriptions = new LinkedHashMap<>();
         for (String topic : topics) {
             try {
-                descriptions.put(topic, Futures.get(Objects.requireNonNull(asked.get(topic))));
+                descriptions.put(topic, Futures.get(Objects.requireNonNull(results.get(topic))));
             } catch (UnknownTopicOrPartitionException e) {
                 throw failure(topic);
             }

@@ -1,9 +1,9 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.TopicRecords;
 import io.taffrail.schema.csv.CsvRecords;
@@ -44,7 +44,7 @@ import tools.jackson.core.JacksonException;
         mixinStandardHelpOptions = true)
 final class ProduceCommand implements Callable<Integer> {
 
-    @Mixin private Cluster cluster = new Cluster();
+    @Mixin private TargetCluster cluster = new TargetCluster();
     @Mixin private Output output = new Output();
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic name.")
@@ -140,7 +140,7 @@ final class ProduceCommand implements Callable<Integer> {
             if (!isAsStored
                     && !isRecords
                     && (cluster.isGatewayNamed()
-                            || SchemaLog.mayHaveSchema(cluster, admin, topic))) {
+                            || RegistryTopicScan.mayHaveSchema(cluster, admin, topic))) {
                 records = schemas(target);
             }
         }
@@ -152,7 +152,7 @@ final class ProduceCommand implements Callable<Integer> {
             reportDryRun(count.get());
             return 0;
         }
-        try (Sender sender =
+        try (ProduceSender sender =
                 records.hasKeyVersions()
                         ? new GatewaySender(cluster.requireGateway(), topic)
                         : new RecordSender(

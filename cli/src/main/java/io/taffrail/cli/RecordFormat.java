@@ -82,8 +82,8 @@ final class RecordFormat {
             case 'p' -> bytes(Integer.toString(record.partition()));
             case 'o' -> bytes(Long.toString(record.offset()));
             case 'T' -> bytes(Long.toString(record.timestamp()));
-            case 'k' -> orNothing(record.key());
-            case 'v', 's' -> orNothing(record.value());
+            case 'k' -> orEmpty(record.key());
+            case 'v', 's' -> orEmpty(record.value());
             case 'K' -> bytes(Integer.toString(record.serializedKeySize()));
             case 'S' -> bytes(Integer.toString(record.serializedValueSize()));
             case 'h' -> headers(record);
@@ -110,7 +110,7 @@ final class RecordFormat {
         var out = new ByteArrayOutputStream();
         for (Header header : record.headers()) {
             out.writeBytes(bytes((out.size() == 0 ? "" : ",") + header.key() + "="));
-            out.writeBytes(orNothing(header.value()));
+            out.writeBytes(orEmpty(header.value()));
         }
         return out.toByteArray();
     }
@@ -119,7 +119,7 @@ final class RecordFormat {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static byte[] orNothing(byte @Nullable [] bytes) {
+    private static byte[] orEmpty(byte @Nullable [] bytes) {
         return bytes == null ? new byte[0] : bytes;
     }
 

@@ -1,8 +1,8 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.StandardOutput;
+import io.taffrail.cli.command.TargetCluster;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collection;
@@ -35,7 +35,7 @@ final class RecordLoop implements ConsumerRebalanceListener {
     /** The time that the reader of a pipe gets to consume its input and exit. */
     private static final long READER_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Cluster cluster;
+    private final TargetCluster cluster;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final @Nullable String group;
     private final BiConsumer<PrintStream, ConsumerRecord<byte[], byte[]>> printer;
@@ -46,7 +46,7 @@ final class RecordLoop implements ConsumerRebalanceListener {
     private long committedNs = System.nanoTime();
 
     RecordLoop(
-            Cluster cluster,
+            TargetCluster cluster,
             KafkaConsumer<byte[], byte[]> consumer,
             @Nullable String group,
             BiConsumer<PrintStream, ConsumerRecord<byte[], byte[]>> printer) {
@@ -172,6 +172,7 @@ final class RecordLoop implements ConsumerRebalanceListener {
 
     /**
      * Fails if no broker is reachable.
+     *
      * @return whether a consumer with end offsets will be assigned no partition
      */
     private boolean probe(boolean hasEnd) {

@@ -13,21 +13,21 @@ final class SearchProgressBar implements AutoCloseable {
     private static final String CLEARED_LINE = "\r\u001b[K";
     private static final int UPDATE_MS = 250;
 
-    private final boolean isWatched = Terminal.isStandardError();
+    private final boolean isTerminal = Terminal.isStandardError();
     private @Nullable ProgressBar bar;
-    private long passedBefore;
-    private long passed;
+    private long scannedBefore;
+    private long scanned;
 
     /**
      * @param progress as reported by the gateway; a resumed search counts from 0 again
      */
     void show(JsonNode progress) {
-        if (!isWatched) {
+        if (!isTerminal) {
             return;
         }
         long records = progress.path("records").asLong(0);
-        passedBefore += records < passed ? passed : 0;
-        passed = records;
+        scannedBefore += records < scanned ? scanned : 0;
+        scanned = records;
         if (bar == null) {
             bar =
                     new ProgressBarBuilder()
@@ -36,13 +36,13 @@ final class SearchProgressBar implements AutoCloseable {
                             .setUpdateIntervalMillis(UPDATE_MS)
                             .build();
         }
-        bar.maxHint(passedBefore + progress.path("total").asLong(0));
-        bar.stepTo(passedBefore + passed);
+        bar.maxHint(scannedBefore + progress.path("total").asLong(0));
+        bar.stepTo(scannedBefore + scanned);
         bar.setExtraMessage(" " + progress.path("found").asLong(0) + " found");
     }
 
     /** Clears the progress line before a record is printed to the same terminal. */
-    void makeRoom() {
+    void clearLine() {
         if (bar != null) {
             System.err.print(CLEARED_LINE);
             System.err.flush();

@@ -1,19 +1,19 @@
 package io.taffrail.cli;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Seconds;
 import io.taffrail.cli.command.StandardOutput;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.schema.ClusterSchemas;
-import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.cli.schema.SchemaDecoder;
 import io.taffrail.cli.sql.CsvPrinter;
 import io.taffrail.cli.sql.JsonPrinter;
 import io.taffrail.cli.sql.KafkaTopics;
 import io.taffrail.cli.sql.MemoryShare;
 import io.taffrail.cli.sql.ProcessMemory;
-import io.taffrail.cli.sql.ReadBounds;
+import io.taffrail.cli.sql.ReadLimits;
 import io.taffrail.cli.sql.ReadProgress;
 import io.taffrail.cli.sql.ResultPrinter;
 import io.taffrail.cli.sql.TablePrinter;
@@ -52,7 +52,7 @@ final class SqlCommand implements Callable<Integer> {
         csv
     }
 
-    @Mixin private Cluster cluster = new Cluster();
+    @Mixin private TargetCluster cluster = new TargetCluster();
 
     @Parameters(
             paramLabel = "STATEMENT",
@@ -135,12 +135,12 @@ final class SqlCommand implements Callable<Integer> {
                                 .getTotalMemorySize(),
                         heapBytes);
         ProcessMemory.limit(MemoryShare.allBytes(memoryBytes, heapBytes));
-        String asked = statement.equals("-") ? InputFile.standardInput() : statement;
+        String query = statement.equals("-") ? InputFile.standardInput() : statement;
         try (var _ = new Interruption(this::interrupt)) {
             Path spill = Files.createTempDirectory("taffrail-sql-");
             try {
-                answer(
-                        asked,
+                runQuery(
+                        query,
                         new EngineLimits(
                                 memoryBytes, Runtime.getRuntime().availableProcessors(), spill));
             } finally {
@@ -150,7 +150,7 @@ final class SqlCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void answer(String asked, EngineLimits limits) {
+    private void runQuery(String query, EngineLimits limits) {
         PrintStream out = StandardOutput.buffered();
         ResultPrinter printer =
                 switch (format) {
@@ -162,8 +162,8 @@ final class SqlCommand implements Callable<Integer> {
         var topics =
                 new KafkaTopics(
                         cluster,
-                        () -> new ShownRecords(new ClusterSchemas(cluster)),
-                        new ReadBounds(
+                        () -> new SchemaDecoder(new ClusterSchemas(cluster)),
+                        new ReadLimits(
                                 StartOffset.parse(from, cluster)::find,
                                 StartOffset.parse(to, cluster)::findEnds,
                                 recordsMax),
@@ -180,13 +180,13 @@ final class SqlCommand implements Callable<Integer> {
                 CompletableFuture.delayedExecutor(timeoutSeconds, TimeUnit.SECONDS)
                         .execute(this::timeOut);
             }
-            engine.run(asked, new AfterProgress(printer, progress));
-            requireTime();
+            engine.run(query, new AfterProgress(printer, progress));
+            checkTimeout();
             printer.end();
             progress.close();
             engine.notes().forEach(SqlCommand::note);
         } catch (SqlFailure e) {
-            requireTime();
+            checkTimeout();
             if (!isInterrupted) {
                 throw new CommandFailure(explained(String.valueOf(e.getMessage())));
             }
@@ -215,7 +215,7 @@ final class SqlCommand implements Callable<Integer> {
         }
     }
 
-    private void requireTime() {
+    private void checkTimeout() {
         if (isTimedOut) {
             throw new CommandFailure(
                     ("The query timed out after %d s. Increase --timeout, or read fewer"
@@ -231,8 +231,8 @@ final class SqlCommand implements Callable<Integer> {
                 : message;
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
                 Files.deleteIfExists(file);
             }

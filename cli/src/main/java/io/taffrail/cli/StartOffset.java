@@ -1,7 +1,7 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.OffsetToken;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.Times;
@@ -22,7 +22,7 @@ record StartOffset(Position position) {
     /**
      * @param cluster contacted only to check the topic ids of a token
      */
-    static StartOffset parse(String text, Cluster cluster) {
+    static StartOffset parse(String text, TargetCluster cluster) {
         Position position = Position.parse(text, Clock.systemUTC().millis());
         if (position == null || position instanceof Position.Group) {
             throw new CommandFailure(
@@ -69,9 +69,9 @@ record StartOffset(Position position) {
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
         Map<TopicPartition, Long> times = new HashMap<>();
         if (position instanceof Position.Time(long timestampMs)) {
-            Map<TopicPartition, Long> asked = new HashMap<>();
-            partitions.forEach(partition -> asked.put(partition, timestampMs));
-            consumer.offsetsForTimes(asked)
+            Map<TopicPartition, Long> request = new HashMap<>();
+            partitions.forEach(partition -> request.put(partition, timestampMs));
+            consumer.offsetsForTimes(request)
                     .forEach((partition, found) -> {
                         if (found != null) {
                             times.put(partition, found.offset());
@@ -82,8 +82,8 @@ record StartOffset(Position position) {
                 position instanceof Position.Relative(boolean isBackward, long number)
                                 && isBackward
                                 && number > 0
-                                && number <= LastRecords.COUNT_MAX
-                        ? new LastRecords(consumer, starts, ends).find((int) number)
+                                && number <= TailScan.COUNT_MAX
+                        ? new TailScan(consumer, starts, ends).find((int) number)
                         : Map.of();
         for (TopicPartition partition : partitions) {
             long start = starts.getOrDefault(partition, 0L);

@@ -5,14 +5,14 @@ import io.taffrail.cli.access.QuotaCommand;
 import io.taffrail.cli.access.UserGroupCommand;
 import io.taffrail.cli.bench.BenchCommand;
 import io.taffrail.cli.cluster.ClusterCommand;
+import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.SignIn;
 import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
-import io.taffrail.cli.gateway.ControllerCommand;
-import io.taffrail.cli.gateway.QueueCommand;
+import io.taffrail.cli.gateway.QueueAdminCommand;
+import io.taffrail.cli.gateway.QuorumCommand;
 import io.taffrail.cli.gateway.StrayCommand;
 import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.gateway.WebhookCommand;
@@ -57,10 +57,10 @@ public final class Taffrail {
                     GroupCommand.class,
                     ClusterCommand.class,
                     BrokerCommand.class,
-                    ControllerCommand.class,
+                    QuorumCommand.class,
                     StrayCommand.class,
                     TransactionCommand.class,
-                    QueueCommand.class,
+                    QueueAdminCommand.class,
                     WebhookCommand.class,
                     SchemaCommand.class,
                     ConnectorCommand.class,
@@ -79,7 +79,7 @@ public final class Taffrail {
     private Taffrail() {}
 
     @Option(
-            names = SignIn.OPTION,
+            names = CommandConfig.OPTION,
             paramLabel = "FILE",
             description =
                     "A Kafka client properties file with authentication and TLS"
@@ -89,8 +89,8 @@ public final class Taffrail {
     private @Nullable Path signIn;
 
     public static void main(String[] arguments) {
-        ProcessMemory.own();
-        StandardOutput.own();
+        ProcessMemory.markAsDedicated();
+        StandardOutput.markAsProcessOutput();
         System.exit(commandLine(arguments).execute(arguments));
     }
 
@@ -101,13 +101,13 @@ public final class Taffrail {
     public static CommandLine commandLine(String... arguments) {
         CommandLine all = new CommandLine(new Taffrail());
         commandsFor(arguments).forEach(all::addSubcommand);
-        helpEverywhere(all);
+        addHelpOptions(all);
         // An argument that starts with @ is a value or a file to send, not an argument file.
         return all.setExpandAtFiles(false)
                 .setExecutionStrategy(parsed -> {
                     Taffrail root = all.getCommand();
                     try {
-                        SignIn.read(Optional.ofNullable(root.signIn));
+                        CommandConfig.read(Optional.ofNullable(root.signIn));
                     } catch (TextException e) {
                         all.getErr().println("taffrail: " + e.getMessage());
                         return CommandLine.ExitCode.SOFTWARE;
@@ -128,7 +128,7 @@ public final class Taffrail {
     }
 
     private static List<Class<?>> commandsFor(String... arguments) {
-        int at = arguments.length > 0 && arguments[0].equals(SignIn.OPTION) ? 2 : 0;
+        int at = arguments.length > 0 && arguments[0].equals(CommandConfig.OPTION) ? 2 : 0;
         for (Class<?> command : COMMANDS) {
             boolean describesOthers =
                     command == HelpCommand.class || command == CompletionCommand.class;
@@ -146,13 +146,13 @@ public final class Taffrail {
      * that is a method must declare them itself, because picocli would treat an option that is
      * added later as the method's first argument.
      */
-    private static void helpEverywhere(CommandLine command) {
+    private static void addHelpOptions(CommandLine command) {
         boolean isHelp = command.getCommand() instanceof HelpCommand;
         if (!isHelp && command.getCommandSpec().findOption("--help") == null) {
             command.getCommandSpec().mixinStandardHelpOptions(true);
         }
         command.getCommandSpec().versionProvider(new VersionCommand());
-        command.getSubcommands().values().forEach(Taffrail::helpEverywhere);
+        command.getSubcommands().values().forEach(Taffrail::addHelpOptions);
     }
 
     /** The message of the innermost cause, without a stack trace. */

@@ -1,10 +1,10 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.time.Clock;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class TopicAlterCommand implements Callable<Integer> {
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")

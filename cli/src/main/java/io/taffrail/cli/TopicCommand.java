@@ -1,11 +1,11 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.ProtectedTopics;
@@ -45,7 +45,7 @@ final class TopicCommand {
 
     @Command(name = "create", description = "Create topics.", mixinStandardHelpOptions = true)
     int create(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
                     List<String> topics,
@@ -96,7 +96,7 @@ final class TopicCommand {
 
     @Command(name = "list", description = "List topics.", mixinStandardHelpOptions = true)
     int list(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Option(names = "--internal", description = "Include internal topics.")
                     boolean internal)
@@ -119,7 +119,7 @@ final class TopicCommand {
 
     @Command(name = "delete", description = "Delete topics.", mixinStandardHelpOptions = true)
     int delete(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
                     List<String> topics,

@@ -1,9 +1,9 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true)
 final class TopicDescribeCommand implements Callable<Integer> {
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
 
     @Mixin private Output as = new Output();
 
@@ -46,6 +46,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     /**
      * The description of a topic.
+     *
      * @param settings the topic's own settings
      * @param compaction by partition; empty for a topic that is not compacted
      * @param silence why the compaction progress is unknown, or empty
@@ -69,17 +70,19 @@ final class TopicDescribeCommand implements Callable<Integer> {
             Map<TopicPartition, Long> starts = offsets(admin, topic, OffsetSpec.earliest());
             Map<TopicPartition, Long> ends = offsets(admin, topic, OffsetSpec.latest());
             Map<Integer, JsonNode> compaction = Map.of();
-            String silence = "";
+            String compactionError = "";
             if (isCompacted(config)) {
                 try {
                     compaction = compaction();
                 } catch (CommandFailure e) {
-                    silence =
+                    compactionError =
                             Objects.requireNonNullElse(
                                     e.getMessage(), "The gateway did not respond.");
                 }
             }
-            described = new Described(topic, starts, ends, own(config), compaction, silence);
+            described =
+                    new Described(
+                            topic, starts, ends, overrides(config), compaction, compactionError);
         }
         if (as.isJson()) {
             Output.json(System.out, json(described));
@@ -100,7 +103,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         return policy != null && policy.value() != null && policy.value().contains("compact");
     }
 
-    private static Map<String, String> own(Config config) {
+    private static Map<String, String> overrides(Config config) {
         var settings = new TreeMap<String, String>();
         for (ConfigEntry entry : config.entries()) {
             if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
@@ -127,15 +130,15 @@ final class TopicDescribeCommand implements Callable<Integer> {
     private static Map<TopicPartition, Long> offsets(
             Admin admin, TopicDescription topic, OffsetSpec spec)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartition, OffsetSpec> asked = new LinkedHashMap<>();
+        Map<TopicPartition, OffsetSpec> request = new LinkedHashMap<>();
         for (TopicPartitionInfo partition : topic.partitions()) {
             Node leader = partition.leader();
             if (leader != null && !leader.isEmpty()) {
-                asked.put(new TopicPartition(topic.name(), partition.partition()), spec);
+                request.put(new TopicPartition(topic.name(), partition.partition()), spec);
             }
         }
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
-        admin.listOffsets(asked).all().get().forEach((p, info) -> offsets.put(p, info.offset()));
+        admin.listOffsets(request).all().get().forEach((p, info) -> offsets.put(p, info.offset()));
         return offsets;
     }
 

@@ -2,7 +2,7 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Futures;
 import io.taffrail.plan.Effect;
-import io.taffrail.plan.Partition;
+import io.taffrail.plan.PlannedPartition;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -154,19 +154,19 @@ record TopicEffects(Admin admin, TopicDescription topic) {
      * @param beforeMs null for all records
      */
     private List<@Nullable Long> records(@Nullable Long beforeMs) {
-        List<Partition> online =
+        List<PlannedPartition> online =
                 topic.partitions().stream()
                         .filter(each -> each.leader() != null && !each.leader().isEmpty())
-                        .map(each -> new Partition(topic.name(), each.partition()))
+                        .map(each -> new PlannedPartition(topic.name(), each.partition()))
                         .toList();
         var view = new AdminView(admin, false);
-        Map<Partition, Long> starts = view.startOffsets(online);
-        Map<Partition, Long> ends =
+        Map<PlannedPartition, Long> starts = view.startOffsets(online);
+        Map<PlannedPartition, Long> ends =
                 beforeMs == null ? view.endOffsets(online) : view.offsetsAt(online, beforeMs);
         List<@Nullable Long> counts = new ArrayList<>();
         for (int number = 0; number < topic.partitions().size(); number++) {
-            Long start = starts.get(new Partition(topic.name(), number));
-            Long end = ends.get(new Partition(topic.name(), number));
+            Long start = starts.get(new PlannedPartition(topic.name(), number));
+            Long end = ends.get(new PlannedPartition(topic.name(), number));
             counts.add(
                     start == null || end == null ? null : Long.valueOf(Math.max(0, end - start)));
         }

@@ -1,10 +1,10 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true)
 final class TopicImportCommand implements Callable<Integer> {
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 

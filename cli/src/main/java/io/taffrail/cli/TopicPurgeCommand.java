@@ -1,11 +1,11 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.ProtectedTopics;
 import io.taffrail.plan.PurgePlan;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class TopicPurgeCommand implements Callable<Integer> {
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")
@@ -95,9 +95,9 @@ final class TopicPurgeCommand implements Callable<Integer> {
                                 .strip()
                                 .split("\\s*,\\s*", -1));
         mayBeFewer = policy.contains("compact");
-        PurgePlan.objection(topic, policy)
-                .ifPresent(objection -> {
-                    throw new CommandFailure(objection);
+        PurgePlan.rejection(topic, policy)
+                .ifPresent(rejection -> {
+                    throw new CommandFailure(rejection);
                 });
     }
 

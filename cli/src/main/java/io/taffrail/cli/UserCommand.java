@@ -1,6 +1,6 @@
 package io.taffrail.cli;
 
-import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.GatewayClient;
@@ -8,7 +8,7 @@ import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
-import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Plan;
 import java.io.Console;
 import java.io.IOException;
@@ -45,7 +45,8 @@ final class UserCommand {
             name = "list",
             description = "List the users that have a password.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin Cluster on, @Mixin Output as) throws ExecutionException, InterruptedException {
+    int list(@Mixin TargetCluster on, @Mixin Output as)
+            throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             var users = new TreeMap<>(admin.describeUserScramCredentials().all().get());
             if (as.isJson()) {
@@ -82,7 +83,7 @@ final class UserCommand {
                     "Create a user. Fails if the user already has a password. The password is read from a prompt or from standard input.",
             mixinStandardHelpOptions = true)
     int add(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Mixin Planned planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
@@ -99,7 +100,7 @@ final class UserCommand {
                             + " other users can see command-line arguments.",
             mixinStandardHelpOptions = true)
     int setPassword(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Mixin Planned planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
@@ -154,7 +155,7 @@ final class UserCommand {
             },
             mixinStandardHelpOptions = true)
     int delete(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Mixin Planned planned,
             @Option(
@@ -189,9 +190,9 @@ final class UserCommand {
      * deleting the caller can lock the caller out.
      */
     private static int deletePassword(
-            Cluster on, Output as, Planned planned, boolean isForced, String user)
+            TargetCluster on, Output as, Planned planned, boolean isForced, String user)
             throws ExecutionException, InterruptedException {
-        if (!isForced && SignIn.present().user().equals(Optional.of(user))) {
+        if (!isForced && CommandConfig.current().user().equals(Optional.of(user))) {
             throw new CommandFailure(
                     "You are authenticated as %s, who may be the last administrator. Specify a gateway with --http to check that, or add --force."
                             .formatted(user));
@@ -217,7 +218,7 @@ final class UserCommand {
     }
 
     private static int alter(
-            Cluster on,
+            TargetCluster on,
             Output as,
             Planned planned,
             String user,

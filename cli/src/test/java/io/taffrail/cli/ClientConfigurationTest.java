@@ -3,7 +3,7 @@ package io.taffrail.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.CommandConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
@@ -21,7 +21,7 @@ class ClientConfigurationTest {
 
     @AfterEach
     void reset() {
-        SignIn.read(Optional.empty());
+        CommandConfig.read(Optional.empty());
     }
 
     @ParameterizedTest
@@ -30,16 +30,16 @@ class ClientConfigurationTest {
         Path file = directory.resolve("client.properties");
         Files.writeString(file, "\uFEFFsecurity.protocol=ssl \r\n", Charset.forName(charset));
 
-        SignIn.read(Optional.of(file));
+        CommandConfig.read(Optional.of(file));
 
-        assertThat(SignIn.present().isEncrypted()).isTrue();
+        assertThat(CommandConfig.current().isEncrypted()).isTrue();
     }
 
     @Test
     void anUnknownProtocolIsNotTreatedAsPlainText() throws Exception {
         Path file = Files.writeString(directory.resolve("c"), "security.protocol=\"SASL_SSL\"\n");
 
-        assertThatThrownBy(() -> SignIn.read(Optional.of(file)))
+        assertThatThrownBy(() -> CommandConfig.read(Optional.of(file)))
                 .hasMessageContaining("without quotes");
     }
 

@@ -3,7 +3,7 @@ package io.taffrail.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -65,7 +65,7 @@ class StartOffsetTest {
             consumer.assign(Set.of(ORDERS));
             consumer.updateBeginningOffsets(Map.of(ORDERS, 10L));
             consumer.updateEndOffsets(Map.of(ORDERS, 20L));
-            return StartOffset.parse(text, new Cluster()).find(consumer, Set.of(ORDERS));
+            return StartOffset.parse(text, new TargetCluster()).find(consumer, Set.of(ORDERS));
         }
     }
 }

@@ -37,7 +37,8 @@ class TextLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void utf16WithoutAByteOrderMarkIsDetectedFromTheFirstCharacter(String charset) throws IOException {
+    void utf16WithoutAByteOrderMarkIsDetectedFromTheFirstCharacter(String charset)
+            throws IOException {
         assertThat(lines("{\"a\":\"é\"}\r\n".getBytes(Charset.forName(charset))))
                 .containsExactly("{\"a\":\"é\"}");
     }

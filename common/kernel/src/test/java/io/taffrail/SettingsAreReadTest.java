@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.CleanerConfigs;
-import io.taffrail.kernel.config.ConfigBound;
+import io.taffrail.kernel.config.ConfigConstraint;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.CoordinatorConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
@@ -44,7 +44,7 @@ class SettingsAreReadTest {
     private static boolean claimsAnEffect(ConfigKey key) {
         return key.use().hasEffect()
                 && !key.documentation().contains("It has no effect")
-                && !(key.bound() instanceof ConfigBound.Only);
+                && !(key.constraint() instanceof ConfigConstraint.Only);
     }
 
     /** Topics inherit these through {@code EffectiveConfigs}, under whatever name. */

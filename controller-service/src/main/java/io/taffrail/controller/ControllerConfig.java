@@ -6,14 +6,15 @@ import java.util.Map;
 
 /**
  * A controller's configuration.
+ *
  * @param host the address that its Kafka protocol listener binds
  * @param port its port; 0 picks a free one, and {@link #NO_LISTENER} leaves listening to another
- * service of the process
+ *     service of the process
  * @param sessionTimeoutMs the time without heartbeats after which a node is considered dead
  * @param followedEventsMax the number of events retained for nodes that follow the log; a node that
- * is further behind gets the whole image
+ *     is further behind gets the whole image
  * @param brokerDefaults broker settings, such as {@code num.partitions}, that apply unless they are
- * changed dynamically
+ *     changed dynamically
  */
 public record ControllerConfig(
         QuorumConfig quorum,

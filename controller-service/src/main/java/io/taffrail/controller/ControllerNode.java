@@ -4,7 +4,7 @@ import io.taffrail.controller.api.ControllerHandlers;
 import io.taffrail.controller.balance.BalanceWatch;
 import io.taffrail.controller.balance.RebalanceWatch;
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.liveness.NodeWatch;
 import io.taffrail.controller.quorum.EntryFeed;
@@ -15,7 +15,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.SettingsWarnings;
-import io.taffrail.protocol.access.Guard;
+import io.taffrail.protocol.access.ApiAuthorizer;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRouter;
@@ -54,7 +54,7 @@ public final class ControllerNode implements AutoCloseable {
     /**
      * @param log not yet started
      * @param loop used only by this controller
-     * @param more handlers in addition to the standard ones
+     * @param additionalHandlers handlers in addition to the standard ones
      * @param security what its listener requires of clients
      */
     public ControllerNode(
@@ -62,7 +62,7 @@ public final class ControllerNode implements AutoCloseable {
             MetadataLog log,
             Loop loop,
             Clock clock,
-            List<ApiHandler> more,
+            List<ApiHandler> additionalHandlers,
             NodeSecurity security) {
         this.config = config;
         this.log = log;
@@ -72,18 +72,18 @@ public final class ControllerNode implements AutoCloseable {
         this.watch = new NodeWatch(log, loop, clock, config.sessionTimeoutMs());
         this.access = new NodeAccess(config.brokerDefaults());
         log.listen(feed);
-        log.listen(new Following());
+        log.listen(new AccessUpdater());
         log.listen(watch);
         log.listen(new BalanceWatch(log, loop, config.brokerDefaults()));
         log.listen(new RebalanceWatch(log, loop));
-        log.listen(new Founding());
+        log.listen(new ClusterBootstrap());
         log.listen(new FileSettings(log, loop, config));
         log.listen(new StateTopicWatch(log, loop));
         List<ApiHandler> all =
                 new ArrayList<>(
                         ControllerHandlers.of(
                                 log, feed, watch, loop, clock, config.brokerDefaults()));
-        all.addAll(more);
+        all.addAll(additionalHandlers);
         this.handlers = List.copyOf(all);
         this.security = security;
     }
@@ -96,8 +96,8 @@ public final class ControllerNode implements AutoCloseable {
         log.start();
         new ExpiredKeys(log, loop, clock).start();
         if (config.port() != ControllerConfig.NO_LISTENER) {
-            var router = new ApiRouter().add(Guard.before(handlers, log::image));
-            router.add(Guard.before(List.of(new EnvelopeHandler(router)), log::image));
+            var router = new ApiRouter().add(ApiAuthorizer.wrap(handlers, log::image));
+            router.add(ApiAuthorizer.wrap(List.of(new EnvelopeHandler(router)), log::image));
             router.add(
                     List.of(
                             new ApiVersionsHandler(
@@ -154,7 +154,7 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     /** Keeps this node's access rules in sync with the metadata. */
-    private final class Following implements MetadataLog.Listener {
+    private final class AccessUpdater implements MetadataLog.Listener {
 
         @Override
         public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
@@ -171,7 +171,7 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     /** Assigns a new cluster its id as soon as there is a leader. */
-    private final class Founding implements MetadataLog.Listener {
+    private final class ClusterBootstrap implements MetadataLog.Listener {
 
         @Override
         public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
@@ -186,17 +186,17 @@ public final class ControllerNode implements AutoCloseable {
         @Override
         public void onLeadership(boolean isLeader) {
             if (isLeader && log.image().clusterId().isEmpty()) {
-                loop.execute(this::found);
+                loop.execute(this::createCluster);
             }
         }
 
-        private void found() {
-            log.propose(new CreateCluster(), "Controller").thenAccept(this::onFounded);
+        private void createCluster() {
+            log.propose(new CreateCluster(), "Controller").thenAccept(this::onCreated);
         }
 
-        private void onFounded(CommandReply reply) {
-            if (reply instanceof Refused refused) {
-                LOG.warn("the cluster has no id yet: {}", refused.rejected().message());
+        private void onCreated(CommandReply reply) {
+            if (reply instanceof Rejected rejected) {
+                LOG.warn("the cluster has no id yet: {}", rejected.rejected().message());
             }
         }
 

@@ -1,7 +1,7 @@
 package io.taffrail.controller;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.quorum.MetadataLog;
@@ -85,10 +85,10 @@ final class FileSettings implements MetadataLog.Listener {
     }
 
     private static void onReply(CommandReply reply) {
-        if (reply instanceof Refused refused) {
+        if (reply instanceof Rejected rejected) {
             LOG.warn(
                     "the settings in this controller's file are not applied to the cluster yet: {}",
-                    refused.rejected().message());
+                    rejected.rejected().message());
         }
     }
 }

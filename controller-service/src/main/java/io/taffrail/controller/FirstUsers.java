@@ -1,7 +1,7 @@
 package io.taffrail.controller;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
@@ -38,7 +38,7 @@ public final class FirstUsers implements MetadataLog.Listener {
     private static final String PRINCIPAL = "Controller";
 
     /** User, mechanism, iterations, salt, stored key, server key. */
-    private static final int WORDS = 6;
+    private static final int FIELD_COUNT = 6;
 
     /** The first rules level at which the metadata contains users. */
     private static final short LEVEL = 5;
@@ -72,7 +72,7 @@ public final class FirstUsers implements MetadataLog.Listener {
                 continue;
             }
             String[] words = line.split(" ");
-            if (words.length != WORDS || !words[2].matches("\\d{1,9}")) {
+            if (words.length != FIELD_COUNT || !words[2].matches("\\d{1,9}")) {
                 throw new IllegalArgumentException(
                         ("%s, line %d: expected USER MECHANISM ITERATIONS SALT STORED-KEY SERVER-KEY, as written by"
                                         + " `taffrail secure`")
@@ -196,8 +196,8 @@ public final class FirstUsers implements MetadataLog.Listener {
     }
 
     private static void onReply(CommandReply reply) {
-        if (reply instanceof Refused refused) {
-            LOG.warn("the cluster has no users yet: {}", refused.rejected().message());
+        if (reply instanceof Rejected rejected) {
+            LOG.warn("the cluster has no users yet: {}", rejected.rejected().message());
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.controller;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.decide.StateTopicRules;
 import io.taffrail.controller.quorum.MetadataLog;
@@ -53,7 +53,7 @@ final class StateTopicWatch implements MetadataLog.Listener {
             if (log.isLeader() && inFlight.add(command.resource())) {
                 log.propose(command, PRINCIPAL)
                         .whenComplete((reply, failure) -> {
-                            boolean hasFailed = failure != null || reply instanceof Refused;
+                            boolean hasFailed = failure != null || reply instanceof Rejected;
                             if (hasFailed) {
                                 LOG.warn("{} failed and will be retried: {}", command, reply);
                             }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file {@code member.properties}, which makes a data directory part of a multi-node cluster
  * (docs/formats/membership.md).
+ *
  * @param hasJoined false for the first node
  * @param peers the last known voters, including this node, as {@code id@host:port}
  */

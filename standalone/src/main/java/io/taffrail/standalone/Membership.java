@@ -6,7 +6,7 @@ import io.taffrail.controller.app.JoinedControllers;
 import io.taffrail.controller.quorum.QuorumConfig;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.protocol.security.NodeSecurity;
-import io.taffrail.service.settings.Given;
+import io.taffrail.service.settings.GivenSetting;
 import io.taffrail.service.settings.Service;
 import io.taffrail.service.settings.StartSettings;
 import io.taffrail.text.PropertiesText;
@@ -74,10 +74,10 @@ final class Membership {
             return given;
         }
         StandardEnvironment environment = environment(given);
-        UpPlaces places = UpPlaces.conclude(environment);
+        StandaloneLayout layout = StandaloneLayout.resolve(environment);
         MemberFile now;
         try {
-            now = prepare(known, places, environment);
+            now = prepare(known, layout, environment);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cannot prepare %s for the cluster: %s".formatted(data, e), e);
@@ -88,13 +88,13 @@ final class Membership {
                         "controller.joinable", true,
                         "controller.node-id", now.controllerId(),
                         "controller.peers", String.join(",", now.peers()),
-                        "controller.host", places.kafkaHost(),
+                        "controller.host", layout.kafkaHost(),
                         "controller.kafka-port", now.port(),
                         "broker.node-id", now.brokerId(),
                         "gateway.node-id", now.gatewayId())
                 .forEach((name, value) ->
                         settings.add(
-                                new Given(
+                                new GivenSetting(
                                         "taffrail." + name,
                                         value.toString(),
                                         MemberFile.path(data).toString())));
@@ -144,18 +144,19 @@ final class Membership {
         return environment;
     }
 
-    private MemberFile prepare(@Nullable MemberFile known, UpPlaces places, Environment environment)
+    private MemberFile prepare(
+            @Nullable MemberFile known, StandaloneLayout layout, Environment environment)
             throws IOException {
         String join = command.membership().get(UpCommand.JOIN);
         if (known == null && join == null && !command.membership().containsKey(UpCommand.CLUSTER)) {
             throw new IllegalArgumentException("--controller-port requires --cluster or --join");
         }
-        String advertised = places.advertisedHost();
-        if (!places.kafkaHost().equals(UpPlaces.reachable(places.kafkaHost()))
+        String advertised = layout.advertisedHost();
+        if (!layout.kafkaHost().equals(StandaloneLayout.reachable(layout.kafkaHost()))
                 && advertised.equals("127.0.0.1")) {
             throw new IllegalArgumentException(
                     "with --host "
-                            + places.kafkaHost()
+                            + layout.kafkaHost()
                             + ", a node of a cluster needs --advertise: specify the name by which the other nodes reach it");
         }
         String host = advertised.contains(":") ? "[" + advertised + "]" : advertised;
@@ -183,14 +184,14 @@ final class Membership {
                                         .getOrDefault(
                                                 UpCommand.INVITATION,
                                                 variables.get("TAFFRAIL_INVITATION")));
-        boolean isNew = client != null && isNewTo(client, known, places);
-        UpChecks.require(places, command);
-        UpChecks.requireControllerPorts(places, port);
+        boolean isNew = client != null && isNewTo(client, known, layout);
+        UpChecks.require(layout, command);
+        UpChecks.requireControllerPorts(layout, port);
         if (known == null) {
-            UpChecks.requireOwnName(places);
+            UpChecks.requireOwnName(layout);
         }
         if (client != null && isNew) {
-            return join(client, host, port, places, environment);
+            return join(client, host, port, layout, environment);
         }
         if (known != null && known.peers().size() > 1) {
             return known;
@@ -221,14 +222,14 @@ final class Membership {
      *
      * @throws IllegalArgumentException if it has the data of another cluster
      */
-    private boolean isNewTo(JoinClient client, @Nullable MemberFile known, UpPlaces places)
+    private boolean isNewTo(JoinClient client, @Nullable MemberFile known, StandaloneLayout layout)
             throws IOException {
-        String own = storedClusterId(places);
+        String own = storedClusterId(layout);
         boolean hasJoined = known != null && known.hasJoined();
         if (own.isEmpty()
                 && (hasJoined
                         || (known == null
-                                && !ControllerProperties.hasLog(places.controllerData())))) {
+                                && !ControllerProperties.hasLog(layout.controllerData())))) {
             return !hasJoined;
         }
         String theirs;
@@ -252,11 +253,11 @@ final class Membership {
                                 own.isEmpty() ? "(unknown)" : own,
                                 theirs,
                                 client.url(),
-                                command.placeOf("--data", "log.dirs")));
+                                command.sourceOf("--data", "log.dirs")));
     }
 
-    private static String storedClusterId(UpPlaces places) {
-        return places.logDirectories().stream()
+    private static String storedClusterId(StandaloneLayout layout) {
+        return layout.logDirectories().stream()
                 .map(each -> each.resolve("meta.properties"))
                 .filter(Files::exists)
                 .map(file ->
@@ -270,7 +271,11 @@ final class Membership {
 
     /** The member file is written last, so that an interrupted join starts over. */
     private MemberFile join(
-            JoinClient client, String host, int port, UpPlaces places, Environment environment)
+            JoinClient client,
+            String host,
+            int port,
+            StandaloneLayout layout,
+            Environment environment)
             throws IOException {
         Binder binder = Binder.get(environment);
         Map<String, String> properties = kafkaProperties(environment);
@@ -279,11 +284,11 @@ final class Membership {
 
         // Run every check that can reject the join before the first change.
         JsonNode preview;
-        InetAddress bound = InetAddress.getByName(places.kafkaHost());
-        int kafkaPort = places.advertisedPort() == 0 ? places.kafkaPort() : places.advertisedPort();
+        InetAddress bound = InetAddress.getByName(layout.kafkaHost());
+        int kafkaPort = layout.advertisedPort() == 0 ? layout.kafkaPort() : layout.advertisedPort();
         try (var _ = new ServerSocket(port, BACKLOG, bound);
                 var _ = new ServerSocket(port + 1, BACKLOG, bound);
-                var _ = new ServerSocket(places.kafkaPort(), BACKLOG, bound)) {
+                var _ = new ServerSocket(layout.kafkaPort(), BACKLOG, bound)) {
             preview = client.join(host, port + 1, kafkaPort, declared, true);
             requireReachableBrokers(preview);
         }
@@ -300,10 +305,10 @@ final class Membership {
         MemberFile joined = memberOf(admission);
         // Security settings that the operator has installed must not be overwritten.
         if (ownSecret.isBlank() && !admission.path("files").isEmpty()) {
-            secure(admission.path("files"), places.advertisedHost());
+            secure(admission.path("files"), layout.advertisedHost());
         }
         if (!admission.path("is_replacement").asBoolean()) {
-            ControllerProperties.prepareJoin(places.controllerData());
+            ControllerProperties.prepareJoin(layout.controllerData());
         }
         joined.write(data);
         isJoining = true;
@@ -393,10 +398,10 @@ final class Membership {
                         .map(QuorumConfig.Peer::parse)
                         .filter(peer -> peer.id() != joined.controllerId())
                         .toList();
-        List<QuorumConfig.Peer> silent =
+        List<QuorumConfig.Peer> unreachable =
                 others.stream().filter(peer -> !accepts(peer.host(), peer.port() - 1)).toList();
-        if (2 * silent.size() >= others.size()) {
-            QuorumConfig.Peer first = silent.getFirst();
+        if (2 * unreachable.size() >= others.size()) {
+            QuorumConfig.Peer first = unreachable.getFirst();
             throw new IllegalArgumentException(
                     "cannot reach controller %d at %s: start it, and open ports %d and %d between the nodes"
                             .formatted(first.id(), first.host(), first.port() - 1, first.port()));

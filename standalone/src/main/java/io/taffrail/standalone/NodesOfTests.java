@@ -44,8 +44,8 @@ final class NodesOfTests {
      * @param arguments the directory for its files, which is also its temporary directory
      */
     public static void main(String[] arguments) throws Exception {
-        var answers = new ObjectOutputStream(System.out);
-        answers.flush();
+        var responses = new ObjectOutputStream(System.out);
+        responses.flush();
         // Log output must not be mixed with the responses.
         System.setOut(System.err);
         LOGGED.forEach((name, level) -> System.setProperty("logging.level." + name, level));
@@ -53,8 +53,8 @@ final class NodesOfTests {
         var nodes = new NodesOfTests();
         try (var requests = new ObjectInputStream(System.in)) {
             while (true) {
-                answers.writeObject(nodes.answer(List.of((String[]) requests.readObject())));
-                answers.flush();
+                responses.writeObject(nodes.handle(List.of((String[]) requests.readObject())));
+                responses.flush();
             }
         } catch (IOException e) {
             // The pipe is closed: the tests have ended.
@@ -68,11 +68,11 @@ final class NodesOfTests {
 
     /**
      * @param request {@code start} and the options of {@code up}, or {@code stop} and a data
-     * directory
+     *     directory
      * @return for a start, the data directory and the Kafka and HTTP addresses; for a stop,
-     * nothing; for a failure, only the reason
+     *     nothing; for a failure, only the reason
      */
-    private String[] answer(List<String> request) {
+    private String[] handle(List<String> request) {
         List<String> rest = request.subList(1, request.size());
         try {
             if (request.getFirst().equals("start")) {

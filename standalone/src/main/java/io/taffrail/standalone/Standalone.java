@@ -26,12 +26,12 @@ public final class Standalone implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Standalone.class);
 
     private final ConfigurableApplicationContext context;
-    private final UpPlaces places;
+    private final StandaloneLayout places;
     private final BrokerNode broker;
 
     private Standalone(ConfigurableApplicationContext context) {
         this.context = context;
-        this.places = UpPlaces.conclude(context.getEnvironment());
+        this.places = StandaloneLayout.resolve(context.getEnvironment());
         BrokerNode started = context.getBean(BrokerLifecycle.class).node();
         if (started == null) {
             throw new IllegalStateException("the broker has already stopped");
@@ -50,7 +50,7 @@ public final class Standalone implements AutoCloseable {
         StartSettings settings = membership.settings();
         String[] arguments = settings.asArguments().toArray(String[]::new);
         SpringApplication application = application(command);
-        ServiceStart.give(application, settings);
+        ServiceStart.applySettings(application, settings);
         Standalone node = start(application, arguments);
         membership.follow(node.context.getBean(JoinedControllers.class));
         settings.warnings().forEach(LOG::warn);
@@ -77,8 +77,8 @@ public final class Standalone implements AutoCloseable {
     private static SpringApplication application(UpCommand command) {
         SpringApplication application = application();
         application.setDefaultProperties(UpOptions.DEFAULT.asDefaults());
-        application.addInitializers(
-                context -> UpChecks.require(UpPlaces.conclude(context.getEnvironment()), command));
+        application.addInitializers(context ->
+                UpChecks.require(StandaloneLayout.resolve(context.getEnvironment()), command));
         return application;
     }
 
@@ -129,7 +129,7 @@ public final class Standalone implements AutoCloseable {
             }
             return whenReady(node);
         } catch (Exception e) {
-            throw ServiceStart.end(e);
+            throw ServiceStart.exit(e);
         }
     }
 
@@ -143,7 +143,7 @@ public final class Standalone implements AutoCloseable {
         try {
             command = UpCommand.parse(arguments);
         } catch (IllegalArgumentException e) {
-            throw ServiceStart.endAsMisunderstood(e, "up");
+            throw ServiceStart.exitWithUsageError(e, "up");
         }
         Standalone node = startOrEnd(command);
         System.out.printf(
@@ -153,7 +153,7 @@ public final class Standalone implements AutoCloseable {
                 node.httpUrl(),
                 node.bootstrapServers(),
                 node.places.data().stream()
-                        .map(folder -> folder.toAbsolutePath().normalize().toString())
+                        .map(directory -> directory.toAbsolutePath().normalize().toString())
                         .collect(Collectors.joining(" and ")));
         // Testcontainers waits for this line; see deploy/image/bin/as-kafka.
         String readyLine = node.context.getEnvironment().getProperty("taffrail.ready-line");

@@ -1,6 +1,6 @@
 package io.taffrail.standalone;
 
-import io.taffrail.service.start.DataFolder;
+import io.taffrail.service.start.DataDirectoryCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,63 +25,62 @@ final class UpChecks {
      * @param command how the node was started, for the remedies
      * @throws IllegalArgumentException with the cause and the setting to change
      */
-    static void require(UpPlaces places, UpCommand command) {
-        String otherFolder =
-                "choose another directory with " + command.placeOf("--data", "log.dirs");
+    static void require(StandaloneLayout layout, UpCommand command) {
+        String remedy = "choose another directory with " + command.sourceOf("--data", "log.dirs");
         // Checked first, because the ports of a node that is started twice are also in use.
-        for (Path data : places.data()) {
-            UpData.require(data, otherFolder);
+        for (Path data : layout.data()) {
+            ExistingDataCheck.require(data, remedy);
         }
         requireFree(
                 List.of(
                         new Port(
-                                places.kafkaHost(),
-                                places.kafkaPort(),
-                                command.placeOf("--kafka-port", "listeners")),
+                                layout.kafkaHost(),
+                                layout.kafkaPort(),
+                                command.sourceOf("--kafka-port", "listeners")),
                         new Port(
-                                places.httpHost(),
-                                places.httpPort(),
-                                command.placeOf("--http-port", "server.port"))));
+                                layout.httpHost(),
+                                layout.httpPort(),
+                                command.sourceOf("--http-port", "server.port"))));
         // Checked last, because it creates the directories.
-        for (Path folder : places.data()) {
-            DataFolder.require(folder, otherFolder);
+        for (Path directory : layout.data()) {
+            DataDirectoryCheck.require(directory, remedy);
         }
-        for (Path folder : places.logDirectories()) {
-            DataFolder.require(folder, otherFolder);
+        for (Path directory : layout.logDirectories()) {
+            DataDirectoryCheck.require(directory, remedy);
         }
-        DataFolder.require(places.controllerData(), otherFolder);
-        DataFolder.requireRoom(places.controllerData(), otherFolder);
+        DataDirectoryCheck.require(layout.controllerData(), remedy);
+        DataDirectoryCheck.requireSpace(layout.controllerData(), remedy);
     }
 
     /** Checks the two ports of a controller that other nodes connect to. */
-    static void requireControllerPorts(UpPlaces places, int port) {
+    static void requireControllerPorts(StandaloneLayout layout, int port) {
         for (int each : List.of(port, port + 1)) {
-            if (each == places.kafkaPort()
-                    || each == places.httpPort()
-                    || !isFree(new Port(places.kafkaHost(), each, UpCommand.CONTROLLER_PORT))) {
+            if (each == layout.kafkaPort()
+                    || each == layout.httpPort()
+                    || !isFree(new Port(layout.kafkaHost(), each, UpCommand.CONTROLLER_PORT))) {
                 throw new IllegalArgumentException(
                         "port %d is in use: the controller needs ports %d and %d, so choose others with %s"
                                 .formatted(each, port, port + 1, UpCommand.CONTROLLER_PORT));
             }
         }
         try (var socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(places.advertisedHost(), 0));
+            socket.bind(new InetSocketAddress(layout.advertisedHost(), 0));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "--advertise %s is not an address of this machine: in a cluster, the node connects to itself by that name"
-                            .formatted(places.advertisedHost()));
+                            .formatted(layout.advertisedHost()));
         }
     }
 
     /** The services of a node also connect to each other by its advertised name. */
-    static void requireOwnName(UpPlaces places) throws IOException {
-        InetAddress bound = InetAddress.getByName(places.kafkaHost());
-        InetAddress named = InetAddress.getByName(places.advertisedHost());
+    static void requireOwnName(StandaloneLayout layout) throws IOException {
+        InetAddress bound = InetAddress.getByName(layout.kafkaHost());
+        InetAddress named = InetAddress.getByName(layout.advertisedHost());
         if (!bound.isAnyLocalAddress() && !bound.equals(named)) {
             throw new IllegalArgumentException(
                     "--advertise %s resolves to %s on this machine, but the node listens on %s: use --host 0.0.0.0, or correct /etc/hosts"
                             .formatted(
-                                    places.advertisedHost(),
+                                    layout.advertisedHost(),
                                     named.getHostAddress(),
                                     bound.getHostAddress()));
         }

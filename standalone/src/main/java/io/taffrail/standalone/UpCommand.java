@@ -2,7 +2,7 @@ package io.taffrail.standalone;
 
 import io.taffrail.service.settings.AdvertisedAddress;
 import io.taffrail.service.settings.ConfigOption;
-import io.taffrail.service.settings.Given;
+import io.taffrail.service.settings.GivenSetting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,18 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The command line of `taffrail up`.
+ *
  * @param settings the settings from its options, under the names that they have in a file
  * @param file a file with additional settings, or null
  * @param membership the values of the options for a multi-node cluster
  */
-record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> membership) {
+record UpCommand(List<GivenSetting> settings, @Nullable Path file, Map<String, String> membership) {
 
     static final String CLUSTER = "--cluster";
     static final String JOIN = "--join";
     static final String INVITATION = "--invitation";
     static final String CONTROLLER_PORT = "--controller-port";
 
-    UpCommand(List<Given> settings, @Nullable Path file) {
+    UpCommand(List<GivenSetting> settings, @Nullable Path file) {
         this(settings, file, Map.of());
     }
 
@@ -66,7 +67,7 @@ record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> 
      * @throws IllegalArgumentException with a message that names the option
      */
     static UpCommand parse(String... arguments) {
-        var settings = new ArrayList<Given>();
+        var settings = new ArrayList<GivenSetting>();
         Path file = null;
         var membership = new HashMap<String, String>();
         Iterator<String> words = List.of(arguments).iterator();
@@ -98,7 +99,7 @@ record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> 
                 settings.add(setting(value));
             } else {
                 check(option, value);
-                names.forEach(name -> settings.add(new Given(name, value, option)));
+                names.forEach(name -> settings.add(new GivenSetting(name, value, option)));
             }
         }
         if (membership.containsKey(INVITATION) && !membership.containsKey(JOIN)) {
@@ -110,19 +111,20 @@ record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> 
     /**
      * Where the user can change an option's setting: in the file, if there is one and the option
      * was not given.
+     *
      * @param inFile the name of the setting in the file
      */
-    String placeOf(String option, String inFile) {
-        boolean isGiven = settings.stream().anyMatch(setting -> setting.place().equals(option));
+    String sourceOf(String option, String inFile) {
+        boolean isGiven = settings.stream().anyMatch(setting -> setting.source().equals(option));
         return file == null || isGiven ? option : inFile + " in " + file;
     }
 
-    private static Given setting(String text) {
+    private static GivenSetting setting(String text) {
         int equals = text.indexOf('=');
         if (equals <= 0) {
             throw new IllegalArgumentException(SET + " " + text + ": use NAME=VALUE");
         }
-        return new Given(
+        return new GivenSetting(
                 text.substring(0, equals).strip(), text.substring(equals + 1).strip(), SET);
     }
 

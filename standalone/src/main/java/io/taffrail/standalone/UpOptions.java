@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data directory and the listeners of a standalone node.
+ *
  * @param dataDirectory the directory for all data
  * @param httpPort for REST, WebSocket, the dashboard and metrics; 0 picks a free port
  * @param kafkaPort for Kafka clients; 0 picks a free port
  * @param host the address that both listen on; loopback by default, because there is no
- * authentication
+ *     authentication
  * @param advertised the address for clients on other machines, as {@code host} or {@code
- * host:port}; null for the listening address
+ *     host:port}; null for the listening address
  * @param settings Kafka's broker settings, such as {@code num.partitions}
  */
 public record UpOptions(
@@ -73,20 +74,20 @@ public record UpOptions(
         var properties = new LinkedHashMap<String, Object>();
         properties.put("server.address", host);
         properties.put("server.port", httpPort);
-        properties.put(UpPlaces.DATA + "[0]", data.toString());
-        properties.put(UpPlaces.CONTROLLER_DATA, data.resolve("controller").toString());
+        properties.put(StandaloneLayout.DATA + "[0]", data.toString());
+        properties.put(StandaloneLayout.CONTROLLER_DATA, data.resolve("controller").toString());
         properties.put("taffrail.controller.kafka-port", 0);
         // Set as one element, because a path may contain a comma.
-        properties.put(UpPlaces.LOG_DIRECTORIES + "[0]", data.resolve("broker").toString());
+        properties.put(StandaloneLayout.LOG_DIRECTORIES + "[0]", data.resolve("broker").toString());
         properties.put("taffrail.broker.host", host);
         properties.put("taffrail.broker.port", kafkaPort);
-        AdvertisedAddress told =
+        AdvertisedAddress address =
                 advertised == null
-                        ? new AdvertisedAddress(UpPlaces.reachable(host), 0)
+                        ? new AdvertisedAddress(StandaloneLayout.reachable(host), 0)
                         : AdvertisedAddress.parse(advertised);
-        properties.put("taffrail.broker.advertised-host", told.host());
-        properties.put("taffrail.broker.advertised-port", told.port());
-        properties.put("taffrail.gateway.advertised-host", told.host());
+        properties.put("taffrail.broker.advertised-host", address.host());
+        properties.put("taffrail.broker.advertised-port", address.port());
+        properties.put("taffrail.gateway.advertised-host", address.host());
         // Not in application.properties: a single service has the same class path, and does not
         // have all of these settings.
         properties.put(

@@ -18,13 +18,13 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.standalone");
 
     @Test
-    void threeImportsAndAPropertiesFileAreAllThatItTakes() {
+    void theApplicationConsistsOfThreeImports() {
         assertThat(StandaloneApplication.class.getAnnotation(Import.class).value()).hasSize(3);
         assertThat(StandaloneApplication.class.getDeclaredMethods()).isEmpty();
     }
 
     @Test
-    void theServicesAreEmbeddedByTheirEdges() {
+    void servicesAreEmbeddedOnlyThroughTheirAppPackages() {
         classes()
                 .that()
                 .haveSimpleName("StandaloneApplication")
@@ -41,7 +41,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void nothingHereSpeaksTheWire() {
+    void theModuleDoesNotUseTheWireProtocol() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

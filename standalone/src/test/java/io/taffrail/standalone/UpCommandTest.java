@@ -3,7 +3,7 @@ package io.taffrail.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.service.settings.Given;
+import io.taffrail.service.settings.GivenSetting;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpCommandTest {
 
     @Test
-    void valuesFollowTheirNameAsAWordOfTheirOwnOrAfterAnEqualsSign() {
+    void aValueIsASeparateArgumentOrFollowsAnEqualsSign() {
         UpCommand command =
                 UpCommand.parse(
                         "--data",
@@ -27,25 +27,25 @@ class UpCommandTest {
         assertThat(command.file()).isEqualTo(Path.of("f"));
         assertThat(command.settings())
                 .containsExactly(
-                        new Given("taffrail.data", "d=1", "--data"),
-                        new Given("server.port", "1", "--http-port"),
-                        new Given("num.partitions", "6", "--set"),
-                        new Given("a", "b=c", "--set"));
+                        new GivenSetting("taffrail.data", "d=1", "--data"),
+                        new GivenSetting("server.port", "1", "--http-port"),
+                        new GivenSetting("num.partitions", "6", "--set"),
+                        new GivenSetting("a", "b=c", "--set"));
     }
 
     @Test
-    void oneHostIsForKafkaAndForHttp() {
+    void theHostAppliesToKafkaAndHttp() {
         assertThat(UpCommand.parse("--host", "::1").settings())
-                .extracting(Given::name)
+                .extracting(GivenSetting::name)
                 .containsExactly("server.address", "taffrail.broker.host");
     }
 
     @Test
-    void whatTheFileSaysIsChangedInTheFile() {
-        assertThat(UpCommand.parse().placeOf("--data", "log.dirs")).isEqualTo("--data");
+    void adviceNamesTheFileForSettingsThatComeFromIt() {
+        assertThat(UpCommand.parse().sourceOf("--data", "log.dirs")).isEqualTo("--data");
         UpCommand withFile = UpCommand.parse("--config", "f", "--http-port", "1");
-        assertThat(withFile.placeOf("--data", "log.dirs")).isEqualTo("log.dirs in f");
-        assertThat(withFile.placeOf("--http-port", "server.port")).isEqualTo("--http-port");
+        assertThat(withFile.sourceOf("--data", "log.dirs")).isEqualTo("log.dirs in f");
+        assertThat(withFile.sourceOf("--http-port", "server.port")).isEqualTo("--http-port");
     }
 
     @ParameterizedTest
@@ -58,7 +58,7 @@ class UpCommandTest {
                 "--data|--data requires a value",
                 "--set=nothing|--set nothing: use NAME=VALUE"
             })
-    void whatIsWrongIsNamed(String word, String message) {
+    void invalidOptionsAreNamed(String word, String message) {
         assertThatThrownBy(() -> UpCommand.parse(word)).hasMessage(message);
     }
 }

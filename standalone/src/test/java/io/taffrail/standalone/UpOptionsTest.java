@@ -11,7 +11,7 @@ class UpOptionsTest {
     private static final Path DATA = Path.of("/d, e");
 
     @Test
-    void oneNodeKeepsOneCopyOfCommittedOffsetsUnlessMoreIsSaid() {
+    void aSingleNodeKeepsOneReplicaOfOffsetsByDefault() {
         String factor = "taffrail.controller.broker-defaults[offsets.topic.replication.factor]";
         var told =
                 new UpOptions(
@@ -27,7 +27,7 @@ class UpOptionsTest {
     }
 
     @Test
-    void clientsAreToldWhereItListensOrWhatItIsToldToTell() {
+    void theAdvertisedAddressDefaultsToTheListenAddress() {
         assertThat(new UpOptions(DATA, 0, 0, "0.0.0.0", Map.of()).asArguments())
                 .contains("--taffrail.broker.advertised-host=127.0.0.1");
         assertThat(advertising("kafka.example.org:443"))
@@ -46,7 +46,7 @@ class UpOptionsTest {
     }
 
     @Test
-    void aFolderWithACommaIsOneFolder() {
+    void aDirectoryNameMayContainAComma() {
         assertThat(UpOptions.DEFAULT.asDefaults())
                 .doesNotContainKey("taffrail.broker.advertised-host");
         assertThat(new UpOptions(DATA, 0, 0, "::1", Map.of()).asArguments())

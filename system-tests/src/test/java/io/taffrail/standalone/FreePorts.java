@@ -5,9 +5,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for nodes that are told theirs before they start. Below those that the system gives to
- * connections and to whoever listens on port 0, and apart from those of the process that runs other
- * tests meanwhile: nobody else takes them in between.
+ * Ports for nodes that need theirs before they start. They are below the ephemeral port range, and
+ * separate from those of concurrent test processes, so nothing else takes them in between.
  */
 public final class FreePorts {
 
@@ -17,7 +16,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /** A port that was given to nobody in this process for as long as there are others. */
+    /** A port that this process has not handed out, until all others have been used. */
     public static int next() {
         for (int i = 0; i < SPAN; i++) {
             int port = FIRST + NEXT.getAndIncrement() % SPAN;

@@ -15,7 +15,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Fills the memory of another process, as too much work does. */
+/** Exhausts the memory of another process, as overload does. */
 public final class FullMemory {
 
     private static final String HEAP = "heap";
@@ -27,13 +27,13 @@ public final class FullMemory {
     private FullMemory() {}
 
     /**
-     * @param directory for the file that the process loads
+     * @param directory the directory for the agent that the process loads
      */
     public static void ofHeap(long pid, Path directory) throws Exception {
         fill(HEAP, pid, directory);
     }
 
-    /** As {@link #ofHeap}, with the buffers outside of the heap. */
+    /** Like {@link #ofHeap}, but fills the direct buffer memory. */
     public static void ofBuffers(long pid, Path directory) throws Exception {
         fill(DIRECT, pid, directory);
     }
@@ -50,11 +50,14 @@ public final class FullMemory {
         try {
             process.loadAgent(jar.toString(), memory);
         } catch (IOException e) {
-            // It ends before it answers.
+            // The process exits before it responds.
         }
     }
 
-    /** What the other process runs: in a thread of its own, so that nothing catches the error. */
+    /**
+     * The agent's entry point in the other process. It uses a new thread, so that nothing catches
+     * the error.
+     */
     public static void agentmain(String memory) {
         new Thread(memory.equals(MOST) ? FullMemory::retainMost : () -> fill(memory)).start();
     }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.CommandConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ class JoinTest {
     @AfterEach
     void stop() {
         running.values().parallelStream().forEach(Standalone::close);
-        SignIn.read(Optional.empty());
+        CommandConfig.read(Optional.empty());
     }
 
     @Test

@@ -18,23 +18,22 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.utils.Exit;
 
 /**
- * Kafka's commands for administration, run one after the other in a process that stays: most of
- * what such a command takes is the start of its process, and the tests run a hundred of them. The
- * process ends with that of the tests.
+ * Runs Kafka's admin tools sequentially in one long-lived process, because JVM startup dominates
+ * their time and the tests run about a hundred of them. The process exits with the test process.
  */
 final class KafkaCommands {
 
     private static KafkaCommands running;
 
     private final DataOutputStream requests;
-    private final DataInputStream answers;
+    private final DataInputStream responses;
 
     private KafkaCommands(Process process) {
         this.requests = new DataOutputStream(new BufferedOutputStream(process.getOutputStream()));
-        this.answers = new DataInputStream(new BufferedInputStream(process.getInputStream()));
+        this.responses = new DataInputStream(new BufferedInputStream(process.getInputStream()));
     }
 
-    /** What the command is called by, after the options of a JVM that starts soon. */
+    /** The command prefix of a JVM with options for fast startup. */
     static List<String> java() {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -46,12 +45,12 @@ final class KafkaCommands {
                 System.getProperty("java.class.path"));
     }
 
-    /** Whether the tool keeps nothing between two runs, as those that produce and consume do. */
+    /** Whether the tool keeps no state between runs, unlike those that produce and consume. */
     static boolean contain(String mainClass) {
         return mainClass.endsWith("Command") || mainClass.endsWith("Shell");
     }
 
-    /** Runs it as from a shell. */
+    /** Runs the tool as if from a shell. */
     static synchronized Program run(String mainClass, String... arguments) {
         try {
             if (running == null) {
@@ -77,23 +76,23 @@ final class KafkaCommands {
             requests.writeUTF(argument);
         }
         requests.flush();
-        int exitCode = answers.readInt();
-        byte[] printed = answers.readNBytes(answers.readInt());
+        int exitCode = responses.readInt();
+        byte[] printed = responses.readNBytes(responses.readInt());
         return new Program(exitCode, new String(printed, StandardCharsets.UTF_8));
     }
 
-    /** What a tool gets in place of the end of its process. Some catch it, and end once more. */
+    /** Thrown in place of the tool's exit. Some tools catch it and exit again. */
     private static final class Ended extends Error {
         private static final long serialVersionUID = 1L;
     }
 
-    /** How a tool ended for the first time, and what it had printed by then. */
+    /** A tool's first exit status, and its output until then. */
     private record End(int exitCode, byte[] printed) {}
 
-    /** The process itself. */
+    /** The entry point of the shared process. */
     public static void main(String[] none) throws IOException {
         var requests = new DataInputStream(new BufferedInputStream(System.in));
-        var answers = new DataOutputStream(new BufferedOutputStream(System.out));
+        var responses = new DataOutputStream(new BufferedOutputStream(System.out));
         while (true) {
             String mainClass;
             try {
@@ -117,10 +116,10 @@ final class KafkaCommands {
             });
             int exitCode = exitCodeOf(mainClass, arguments);
             first.compareAndSet(null, new End(exitCode, printed.toByteArray()));
-            answers.writeInt(first.get().exitCode());
-            answers.writeInt(first.get().printed().length);
-            answers.write(first.get().printed());
-            answers.flush();
+            responses.writeInt(first.get().exitCode());
+            responses.writeInt(first.get().printed().length);
+            responses.write(first.get().printed());
+            responses.flush();
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** One running node for all the tests of this process: starting it is most of what a test costs. */
+/** One node shared by all tests of this process, because startup dominates a test's time. */
 public final class Node {
 
     private static final String LAG_INTERVAL = "taffrail.gateway.lag-interval";
@@ -20,7 +20,7 @@ public final class Node {
         if (shared == null) {
             try {
                 Path data = Files.createTempDirectory("taffrail-test");
-                // What is measured of groups comes sooner, and its tests need not wait for it.
+                // Measures consumer lag more often, so that its tests need not wait.
                 System.setProperty(LAG_INTERVAL, "1s");
                 shared = Standalone.start(options(data));
                 System.clearProperty(LAG_INTERVAL);
@@ -36,7 +36,7 @@ public final class Node {
         return new UpOptions(data, 0, 0, "127.0.0.1", Map.of());
     }
 
-    /** As {@code taffrail up} with these words starts it; its ports are free ones. */
+    /** Starts a node as {@code taffrail up} does, on free ports. */
     public static Standalone up(Path data) throws Exception {
         return Standalone.start(
                 UpCommand.parse(

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A node in this process whose logs lie in directories that the test chooses. */
+/** A node in this process whose log directories the test chooses. */
 public final class NodeOnDisks implements AutoCloseable {
 
     private final ConfigurableApplicationContext context;
@@ -23,7 +23,7 @@ public final class NodeOnDisks implements AutoCloseable {
     }
 
     /**
-     * @param data what is not logs, above all the controller's log
+     * @param data the directory for everything except partition logs, mainly the controller's log
      */
     public static NodeOnDisks start(Path data, List<Path> logDirectories) throws Exception {
         var options = new UpOptions(data, 0, 0, "127.0.0.1", Map.of());

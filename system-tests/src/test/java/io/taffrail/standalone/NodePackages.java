@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** The packages of npm that tests run, as the lock file names them. */
+/** The npm packages that tests run, as listed in the lock file. */
 public final class NodePackages {
 
     public static final Path DIRECTORY =
@@ -19,7 +19,7 @@ public final class NodePackages {
 
     private NodePackages() {}
 
-    /** Makes sure that they are there. Tests of another process wait until they are complete. */
+    /** Installs the packages if necessary. Tests in other processes wait until that is complete. */
     public static synchronized void install() {
         Path lock = DIRECTORY.resolve("install.lock");
         try (var file =
@@ -49,7 +49,7 @@ public final class NodePackages {
         }
     }
 
-    /** Where their programs are, for a PATH. */
+    /** The directory of their executables, for PATH. */
     public static Path binaries() {
         install();
         return BINARIES;

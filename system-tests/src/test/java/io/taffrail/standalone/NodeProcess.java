@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A node in a process of its own, which can be killed. */
+/** A node in a separate process, which can be killed. */
 public final class NodeProcess implements AutoCloseable {
 
     private static final int START_TIMEOUT_S = 150;
 
-    /** How a process ends that was asked to, as 128 and the signal. */
+    /** The exit status after SIGTERM: 128 plus the signal number. */
     private static final int EXIT_SIGTERM = 143;
 
     private final Path directory;
@@ -46,13 +46,13 @@ public final class NodeProcess implements AutoCloseable {
         return options;
     }
 
-    /** Starts as a user does, and waits for the line that says that the node is up. */
+    /** Starts the node as a user does, and waits for its startup message. */
     public void start(String... settings) throws IOException, InterruptedException {
         start(List.of(Path.of("..", "taffrail").toString(), "up"), settings);
     }
 
     /**
-     * @param main started in the place of the node's own, which it calls
+     * @param main a main class to run instead of the node's, which it must call
      */
     public void startAs(Class<?> main, List<String> jvmOptions, String... settings)
             throws IOException, InterruptedException {
@@ -94,18 +94,18 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** What the present process has printed. */
+    /** The output of the current process. */
     public String output() throws IOException {
         return Files.exists(log) ? Files.readString(log) : "";
     }
 
-    /** As kill -9: nothing in the process gets to know. */
+    /** Like kill -9: the process gets no chance to react. */
     public void kill() throws InterruptedException {
         process.destroyForcibly();
         process.waitFor();
     }
 
-    /** As Ctrl-C. */
+    /** Stops the node gracefully, like Ctrl-C. */
     public void stop() throws IOException, InterruptedException {
         process.destroy();
         if (!process.waitFor(30, TimeUnit.SECONDS)) {
@@ -117,7 +117,7 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until the process has ended by itself, and gives its exit code. */
+    /** Waits until the process exits by itself, and returns its exit status. */
     public int awaitExit() throws IOException, InterruptedException {
         if (!process.waitFor(10, TimeUnit.SECONDS)) {
             throw new AssertionError("the node did not end in 10 s:\n" + output());

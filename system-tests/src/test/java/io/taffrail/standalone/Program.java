@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A real program, run as a user would, and what it printed. */
+/** The exit status and output of a real program, run as a user would. */
 public record Program(int exitCode, String output) {
 
     private static final int TIMEOUT_S = 150;
@@ -40,7 +40,7 @@ public record Program(int exitCode, String output) {
         return run(TIMEOUT_S, input, command);
     }
 
-    /** For what takes long, as a browser does on a machine that does other things. */
+    /** For slow programs, such as a browser on a busy machine. */
     public static Program runWithin(int seconds, String... command) {
         return run(seconds, "", command);
     }
@@ -56,7 +56,7 @@ public record Program(int exitCode, String output) {
             try (var stdin = process.getOutputStream()) {
                 stdin.write(input.getBytes(StandardCharsets.UTF_8));
             } catch (IOException closed) {
-                // A program that ends before it has read everything says so by its output.
+                // If the program exits before reading all input, its output shows why.
             }
             if (!process.waitFor(timeoutS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A node that asks everybody who they are. Its first user was made while it asked nobody. */
+/**
+ * A node that requires authentication. Its first user was created before authentication was
+ * enabled.
+ */
 public final class SecuredNode {
 
     public static final String ADMIN = "admin";
@@ -24,7 +27,7 @@ public final class SecuredNode {
 
     private SecuredNode() {}
 
-    /** Starts one whose only user is an administrator. */
+    /** Starts a node whose only user is an administrator. */
     public static Standalone start(Path data) throws Exception {
         return start(data, Map.of(), _ -> {});
     }

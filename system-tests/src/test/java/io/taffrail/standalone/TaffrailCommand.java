@@ -9,7 +9,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The command {@code taffrail} in this process, which saves the start of one each time. */
+/** Runs the {@code taffrail} command in this process, which saves a JVM start each time. */
 public final class TaffrailCommand {
 
     private static final String LAUNCHER = "taffrail.launcher";
@@ -17,15 +17,15 @@ public final class TaffrailCommand {
     private TaffrailCommand() {}
 
     /**
-     * @param words as they are typed after {@code taffrail}
+     * @param words the arguments after {@code taffrail}
      */
     public static Program run(String... words) {
         return runWithInput("", words);
     }
 
-    /** What a command prints, wherever to. */
+    /** Captures both standard output and standard error. */
     public static Program runWithInput(String input, String... words) {
-        // With it, `taffrail cluster` starts nodes.
+        // `taffrail cluster` needs the launcher to start nodes.
         System.setProperty(
                 LAUNCHER, Path.of("..", "taffrail").toAbsolutePath().normalize().toString());
         var printed = new ByteArrayOutputStream();

@@ -23,14 +23,14 @@ class UpChecksTest {
     @TempDir Path directory;
 
     @Test
-    void anEmptyFolderAndOneThatIsNotThereAreTaken() {
+    void anEmptyOrMissingDirectoryIsAccepted() {
         assertThatCode(() -> require(directory, 0, 0)).doesNotThrowAnyException();
         assertThatCode(() -> require(directory.resolve("new/data"), 0, 0))
                 .doesNotThrowAnyException();
     }
 
     @Test
-    void otherFilesMayLieBesideTheDataButNotTheLogsOfAKafkaBroker() throws IOException {
+    void theDataDirectoryMayContainOtherFilesButNotKafkaLogs() throws IOException {
         Files.createFile(directory.resolve("node.log"));
         assertThatCode(() -> require(directory, 0, 0)).doesNotThrowAnyException();
 
@@ -44,7 +44,7 @@ class UpChecksTest {
     }
 
     @Test
-    void aLogDirectoryOfOurOwnIsNotTakenForKafkas() throws IOException {
+    void aTaffrailLogDirectoryIsNotMistakenForKafkas() throws IOException {
         Path identity = directory.resolve("meta.properties");
         Files.writeString(identity, "directory.id=XB8AAAAAQACAAAAAAAAAAQ\n");
         assertThatThrownBy(() -> require(directory, 0, 0)).hasMessageContaining("a Kafka broker");
@@ -54,7 +54,7 @@ class UpChecksTest {
     }
 
     @Test
-    void aFolderWhoseDataAreInUseIsNamedBeforeItsPorts() throws IOException {
+    void aDataDirectoryInUseIsReportedBeforeItsPorts() throws IOException {
         Path lock = Files.createDirectories(directory.resolve("broker")).resolve(".lock");
         try (var port = taken();
                 var held =
@@ -69,7 +69,7 @@ class UpChecksTest {
     }
 
     @Test
-    void allTakenPortsAreNamedAtOnce() throws IOException {
+    void allPortsInUseAreReportedTogether() throws IOException {
         try (var first = taken();
                 var second = taken()) {
             int http = first.getLocalPort();
@@ -86,7 +86,7 @@ class UpChecksTest {
 
     @Test
     @Tag("system")
-    void aDiskWithoutRoomForAStartIsNamed() throws Exception {
+    void aDiskWithTooLittleSpaceToStartIsReported() throws Exception {
         try (var disk = SmallDisk.mount(directory, "small")) {
             long freeMb = Files.getFileStore(disk.path()).getUsableSpace() >> 20;
             disk.fill((int) freeMb - 1);
@@ -99,7 +99,7 @@ class UpChecksTest {
     }
 
     @Test
-    void onePortIsNotForBoth() {
+    void kafkaAndHttpCannotShareAPort() {
         assertThatThrownBy(() -> require(directory, 9092, 9092))
                 .hasMessageStartingWith("port 9092 is set for both Kafka clients and HTTP");
     }
@@ -110,7 +110,7 @@ class UpChecksTest {
 
     private static void require(Path data, int http, int kafka) {
         UpChecks.require(
-                new UpPlaces(
+                new StandaloneLayout(
                         List.of(data),
                         List.of(data.resolve("broker")),
                         data.resolve("controller"),

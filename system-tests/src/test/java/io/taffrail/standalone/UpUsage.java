@@ -3,7 +3,7 @@ package io.taffrail.standalone;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What `taffrail up --help` names, for tests of pages. */
+/** The options that {@code taffrail up --help} lists, for tests of the documentation. */
 public final class UpUsage {
 
     private static final Pattern OPTION = Pattern.compile("--[a-z-]+");

@@ -34,7 +34,7 @@ public final class Capacity {
     private final int replicas;
     private final Path disk;
     private final String synced;
-    private final Replay replay = new Replay();
+    private final RequestReplay replay = new RequestReplay();
 
     /** By measure, then by server. */
     private final Map<String, Map<Server, List<Double>>> values = new LinkedHashMap<>();
@@ -61,20 +61,22 @@ public final class Capacity {
                         "disk",
                         "synced");
         var capacity = new Capacity(options);
-        List<Load> loads =
-                Arrays.stream(options.text("loads").split(",")).map(Load::named).toList();
+        List<CapacityLoad> loads =
+                Arrays.stream(options.text("loads").split(",")).map(CapacityLoad::named).toList();
         Server.run("taskset", "-apc", "1", String.valueOf(ProcessHandle.current().pid()));
         capacity.printHeader();
-        for (Load load : loads) {
+        for (CapacityLoad load : loads) {
             capacity.measure(load);
             capacity.printRows(load);
         }
     }
 
-    private void measure(Load load) throws IOException, InterruptedException, ExecutionException {
+    private void measure(CapacityLoad load)
+            throws IOException, InterruptedException, ExecutionException {
         var topics = new LinkedHashMap<Server, LoadTopic>();
         for (Server server : servers) {
-            if (server.name().equals(synced) && (load == Load.UNSYNCED || load == Load.FETCH)) {
+            if (server.name().equals(synced)
+                    && (load == CapacityLoad.UNSYNCED || load == CapacityLoad.FETCH)) {
                 continue;
             }
             server.pin("0,1");
@@ -89,7 +91,7 @@ public final class Capacity {
             for (var each : (round % 2 == 0 ? topics : topics.reversed()).entrySet()) {
                 round(each.getKey(), each.getValue());
             }
-            if (load == Load.UNSYNCED) {
+            if (load == CapacityLoad.UNSYNCED) {
                 add("one durable write (µs)", servers.getFirst(), DiskFloor.medianUs(disk));
             }
         }
@@ -114,7 +116,7 @@ public final class Capacity {
         // measurement.
         Server.run("sync");
         Server.Counters before = server.counters();
-        Replay.Result result = topic.run(replay, seconds);
+        RequestReplay.Result result = topic.run(replay, seconds);
         Server.Counters after = server.counters();
         double requests = result.requests();
         add("requests/s", server, result.perSecond());
@@ -164,7 +166,7 @@ public final class Capacity {
                         + "---:|".repeat(2 * names.size() - 1));
     }
 
-    private void printRows(Load load) {
+    private void printRows(CapacityLoad load) {
         values.forEach((measure, byServer) -> {
             List<Double> medians =
                     servers.stream()

@@ -1,6 +1,6 @@
 package io.taffrail.bench.capacity;
 
-import io.taffrail.bench.capacity.Replay.Script;
+import io.taffrail.bench.capacity.RequestReplay.Script;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,22 +33,23 @@ final class LoadTopic {
     private static final int FETCHED_BATCHES = 100;
     private static final int ATTEMPTS_MAX = 100;
 
-    private final Load load;
+    private final CapacityLoad load;
     private final String name;
     private final MemoryRecords batch;
     private final SplittableRandom random = new SplittableRandom(1);
     private final Map<Integer, ByteBuffer> frames = new HashMap<>();
     private final List<Script> scripts = new ArrayList<>();
 
-    LoadTopic(Load load, Server server, int replicas, boolean isSynced, Replay replay)
+    LoadTopic(
+            CapacityLoad load, Server server, int replicas, boolean isSynced, RequestReplay replay)
             throws IOException, ExecutionException, InterruptedException {
         this.load = load;
         name = load + "-" + Time.SYSTEM.milliseconds();
-        batch = Frames.batch(load);
+        batch = EncodedRequests.batch(load);
         Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap());
         var configs = new HashMap<String, String>();
         configs.put("min.insync.replicas", replicas > 1 ? "2" : "1");
-        if (isSynced || load == Load.UNSYNCED) {
+        if (isSynced || load == CapacityLoad.UNSYNCED) {
             configs.put("flush.messages", String.valueOf(isSynced ? 1 : Long.MAX_VALUE));
         }
         var topic = new NewTopic(name, load.partitions, (short) replicas).configs(configs);
@@ -56,7 +57,7 @@ final class LoadTopic {
             admin.createTopics(List.of(topic)).all().get();
         }
         var byLeader = List.copyOf(awaitLeaders(client).entrySet());
-        if (load == Load.FETCH) {
+        if (load == CapacityLoad.FETCH) {
             fill(byLeader, replay);
         }
         for (int i = 0; i < load.connections; i++) {
@@ -86,17 +87,18 @@ final class LoadTopic {
         return byLeader;
     }
 
-    private void fill(List<Map.Entry<InetSocketAddress, List<Integer>>> byLeader, Replay replay)
+    private void fill(
+            List<Map.Entry<InetSocketAddress, List<Integer>>> byLeader, RequestReplay replay)
             throws IOException {
         var writers = new ArrayList<Script>();
         for (var leader : byLeader) {
             for (int partition : leader.getValue()) {
-                ByteBuffer frame = Frames.produce(name, partition, batch);
+                ByteBuffer frame = EncodedRequests.produce(name, partition, batch);
                 writers.add(new Script(leader.getKey(), () -> frame));
             }
         }
         for (int written = 0; written < 4 * FETCHED_BATCHES * load.partitions; ) {
-            written += replay.run(writers, 1, Frames.produceErrorAt(name), 1).requests();
+            written += replay.run(writers, 1, EncodedRequests.produceErrorAt(name), 1).requests();
         }
     }
 
@@ -104,18 +106,19 @@ final class LoadTopic {
             throws IOException {
         var choices = new ArrayList<ByteBuffer>();
         for (int partition : partitions) {
-            if (load != Load.FETCH) {
+            if (load != CapacityLoad.FETCH) {
                 choices.add(
                         frames.computeIfAbsent(
-                                partition, _ -> Frames.produce(name, partition, batch)));
+                                partition, _ -> EncodedRequests.produce(name, partition, batch)));
                 continue;
             }
             for (long i = 0; i < FETCHED_BATCHES; i++) {
                 choices.add(
-                        Frames.fetch(name, partition, 1 + i * load.records, batch.sizeInBytes()));
+                        EncodedRequests.fetch(
+                                name, partition, 1 + i * load.records, batch.sizeInBytes()));
             }
         }
-        if (load != Load.IDEMPOTENT) {
+        if (load != CapacityLoad.IDEMPOTENT) {
             return () -> choices.get(random.nextInt(choices.size()));
         }
         long producerId = producerId(leader);
@@ -123,7 +126,7 @@ final class LoadTopic {
         return () -> {
             int chosen = random.nextInt(choices.size());
             ByteBuffer frame = choices.get(chosen);
-            Frames.identify(frame, batch.sizeInBytes(), producerId, sequences[chosen]);
+            EncodedRequests.identify(frame, batch.sizeInBytes(), producerId, sequences[chosen]);
             sequences[chosen] += load.records;
             return frame;
         };
@@ -133,7 +136,8 @@ final class LoadTopic {
         try (var socket = new Socket(broker.getAddress(), broker.getPort())) {
             var in = new DataInputStream(socket.getInputStream());
             for (int i = 0; i < ATTEMPTS_MAX; i++) {
-                Channels.newChannel(socket.getOutputStream()).write(Frames.initProducerId());
+                Channels.newChannel(socket.getOutputStream())
+                        .write(EncodedRequests.initProducerId());
                 // The correlation id and the throttle time precede the error code and the id.
                 ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt()));
                 if (response.getShort(8) == 0) {
@@ -144,8 +148,11 @@ final class LoadTopic {
         throw new IOException(broker + " assigns no producer id");
     }
 
-    Replay.Result run(Replay replay, int seconds) throws IOException {
-        int errorAt = load == Load.FETCH ? Frames.fetchErrorAt(name) : Frames.produceErrorAt(name);
+    RequestReplay.Result run(RequestReplay replay, int seconds) throws IOException {
+        int errorAt =
+                load == CapacityLoad.FETCH
+                        ? EncodedRequests.fetchErrorAt(name)
+                        : EncodedRequests.produceErrorAt(name);
         return replay.run(scripts, load.inFlight, errorAt, seconds);
     }
 }

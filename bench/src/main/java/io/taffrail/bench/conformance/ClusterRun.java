@@ -1,6 +1,6 @@
 package io.taffrail.bench.conformance;
 
-import io.taffrail.bench.conformance.Sequence.Step;
+import io.taffrail.bench.conformance.TransactionSequence.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +90,9 @@ final class ClusterRun {
 
     private static List<Step> run(TopicDescription topic, long seed) throws IOException {
         try (var connections = new Connections()) {
-            return new Sequence(new Requests(connections, topic, topic.name() + "-" + seed), seed)
+            return new TransactionSequence(
+                            new TransactionRequests(connections, topic, topic.name() + "-" + seed),
+                            seed)
                     .run();
         }
     }

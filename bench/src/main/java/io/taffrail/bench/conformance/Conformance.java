@@ -1,7 +1,7 @@
 package io.taffrail.bench.conformance;
 
 import io.taffrail.bench.LoadOptions;
-import io.taffrail.bench.conformance.Sequence.Step;
+import io.taffrail.bench.conformance.TransactionSequence.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ public final class Conformance {
     /**
      * @param deliberate how often each deliberate difference occurred
      * @param unexplained the transcript of each sequence with any other difference, up to that
-     * difference
+     *     difference
      */
     public record Report(int steps, Map<String, Integer> deliberate, List<String> unexplained) {}
 

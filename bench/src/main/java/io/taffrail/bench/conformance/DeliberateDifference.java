@@ -1,6 +1,6 @@
 package io.taffrail.bench.conformance;
 
-import io.taffrail.bench.conformance.Sequence.Step;
+import io.taffrail.bench.conformance.TransactionSequence.Step;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;

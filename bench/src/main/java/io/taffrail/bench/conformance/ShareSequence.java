@@ -1,6 +1,6 @@
 package io.taffrail.bench.conformance;
 
-import io.taffrail.bench.conformance.Sequence.Step;
+import io.taffrail.bench.conformance.TransactionSequence.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

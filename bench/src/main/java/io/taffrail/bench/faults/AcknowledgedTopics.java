@@ -10,25 +10,25 @@ import java.util.Map;
  */
 final class AcknowledgedTopics {
 
-    private final Topics topics;
+    private final FaultTopicAdmin topics;
     private final String prefix;
 
     /** The expected partition count of each topic. */
     private final Map<String, Integer> acknowledged = new LinkedHashMap<>();
 
-    private int asked;
+    private int requested;
 
     /**
      * @param prefix the prefix of the topic names
      */
-    AcknowledgedTopics(Topics topics, String prefix) {
+    AcknowledgedTopics(FaultTopicAdmin topics, String prefix) {
         this.topics = topics;
         this.prefix = prefix;
     }
 
     /** Tries to create one more topic. A failure is logged. */
-    synchronized void ask() throws InterruptedException {
-        String name = prefix + "-" + ++asked;
+    synchronized void create() throws InterruptedException {
+        String name = prefix + "-" + ++requested;
         try {
             topics.create(name, 1);
             acknowledged.put(name, 1);
@@ -38,9 +38,9 @@ final class AcknowledgedTopics {
     }
 
     /** Tries to create one more topic, and then adds partitions to it. */
-    synchronized void askForMore(int partitions) throws IOException, InterruptedException {
-        ask();
-        String name = prefix + "-" + asked;
+    synchronized void createAndGrow(int partitions) throws IOException, InterruptedException {
+        create();
+        String name = prefix + "-" + requested;
         if (acknowledged.containsKey(name)) {
             topics.grow(name, 1 + partitions);
             acknowledged.put(name, 1 + partitions);
@@ -48,10 +48,10 @@ final class AcknowledgedTopics {
     }
 
     /** Tries to create topics one after another for the given time, regardless of errors. */
-    void askFor(int seconds) throws InterruptedException {
+    void createFor(int seconds) throws InterruptedException {
         long untilNs = System.nanoTime() + seconds * 1_000_000_000L;
         while (System.nanoTime() < untilNs) {
-            ask();
+            create();
         }
     }
 
@@ -62,7 +62,7 @@ final class AcknowledgedTopics {
         if (acknowledged.isEmpty()) {
             return;
         }
-        Map<String, Integer> there = topics.sizes(acknowledged.keySet());
+        Map<String, Integer> there = topics.partitionCounts(acknowledged.keySet());
         Map<String, Integer> missing = new LinkedHashMap<>(acknowledged);
         missing.entrySet()
                 .removeIf(each -> there.getOrDefault(each.getKey(), 0) >= each.getValue());
@@ -73,8 +73,8 @@ final class AcknowledgedTopics {
     }
 
     /** Deletes the topics, including those whose creation has an unknown outcome. */
-    synchronized void tidy() throws IOException, InterruptedException {
-        if (asked == 0) {
+    synchronized void deleteAll() throws IOException, InterruptedException {
+        if (requested == 0) {
             return;
         }
         for (String each : topics.names()) {

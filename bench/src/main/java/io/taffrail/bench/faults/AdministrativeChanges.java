@@ -12,87 +12,89 @@ import org.jspecify.annotations.Nullable;
 /**
  * Administrative changes during a fault: reassignments, some of which are cancelled, leader
  * elections, new topics and new partitions. They run one at a time, from {@link #begin} to {@link
- * #settle}.
+ * #stopAndWait}.
  */
 final class AdministrativeChanges {
 
     private static final int REPLICAS = 3;
     private static final int PARTITIONS_MAX = 4;
     private static final int ONE_IN = 5;
-    private static final long LOOK_NS = 200_000_000;
+    private static final long POLL_NS = 200_000_000;
     private static final long MOVE_WITHIN_MS = 3_000;
     private static final long STEP_WITHIN_MS = 30_000;
 
-    private final Topics topics;
-    private final AcknowledgedTopics promises;
+    private final FaultTopicAdmin topics;
+    private final AcknowledgedTopics createdTopics;
     private final String topic;
     private final int partitions;
     private final List<Integer> brokers;
-    private final RandomGenerator chance;
-    private volatile boolean isOn;
+    private final RandomGenerator random;
+    private volatile boolean isRunning;
     private @Nullable Thread thread;
     private int moves;
-    private int refusals;
+    private int rejections;
 
     /**
      * @param topic the topic whose replicas are moved
-     * @param promises shared with the faults
+     * @param createdTopics shared with the faults
      * @param brokers the candidate brokers, more than the replication factor
      */
     AdministrativeChanges(
-            Topics topics,
+            FaultTopicAdmin topics,
             String topic,
             int partitions,
-            AcknowledgedTopics promises,
+            AcknowledgedTopics createdTopics,
             List<Integer> brokers,
-            RandomGenerator chance) {
+            RandomGenerator random) {
         this.topics = topics;
         this.topic = topic;
         this.partitions = partitions;
-        this.promises = promises;
+        this.createdTopics = createdTopics;
         this.brokers = List.copyOf(brokers);
-        this.chance = chance;
+        this.random = random;
     }
 
     void begin() {
-        isOn = true;
+        isRunning = true;
         thread = Thread.ofPlatform().daemon().start(this::run);
     }
 
     /**
      * Stops starting changes, and waits for the current one.
+     *
      * @throws IllegalStateException if the thread does not stop, or has stopped prematurely
      */
-    void settle() throws InterruptedException {
+    void stopAndWait() throws InterruptedException {
         Thread running = Objects.requireNonNull(thread, "it was not begun");
-        boolean hasGoneOn = running.isAlive();
-        isOn = false;
+        boolean wasAlive = running.isAlive();
+        isRunning = false;
         running.join(STEP_WITHIN_MS);
-        if (!hasGoneOn || running.isAlive()) {
+        if (!wasAlive || running.isAlive()) {
             throw new IllegalStateException(
                     "the thread that moves the replicas of "
                             + topic
-                            + (hasGoneOn ? " hangs" : " gave up"));
+                            + (wasAlive ? " hangs" : " gave up"));
         }
         FaultCluster.await(
-                "the replicas of " + topic + " to be moved", () -> !topics.isMoving(topic::equals));
+                "the replicas of " + topic + " to be moved",
+                () -> !topics.isReassigning(topic::equals));
         System.err.printf(
-                "%s: %d times other replicas, %d things refused%n", topic, moves, refusals);
+                "%s: %d times other replicas, %d things refused%n", topic, moves, rejections);
     }
 
     /** Stops starting changes, and returns without waiting, because the cluster may not recover. */
     void abandon() {
-        isOn = false;
+        isRunning = false;
     }
 
     private void run() {
-        while (isOn) {
+        while (isRunning) {
             try {
                 step();
             } catch (IOException e) {
                 // During a fault the cluster may reject a change, but it must keep those that it
                 // has acknowledged.
-                refusals++;
+                rejections++;
             } catch (InterruptedException e) {
                 return;
             }
@@ -100,10 +102,10 @@ final class AdministrativeChanges {
     }
 
     private void step() throws IOException, InterruptedException {
-        if (chance.nextInt(ONE_IN) == 0) {
-            promises.askForMore(1 + chance.nextInt(PARTITIONS_MAX));
-        } else if (chance.nextInt(ONE_IN) == 0) {
-            topics.askForPreferred(topic);
+        if (random.nextInt(ONE_IN) == 0) {
+            createdTopics.createAndGrow(1 + random.nextInt(PARTITIONS_MAX));
+        } else if (random.nextInt(ONE_IN) == 0) {
+            topics.electPreferredLeaders(topic);
         } else {
             move();
         }
@@ -111,17 +113,17 @@ final class AdministrativeChanges {
 
     private void move() throws IOException, InterruptedException {
         List<Integer> order = new ArrayList<>(brokers);
-        Collections.shuffle(order, chance);
-        int partition = chance.nextInt(partitions);
+        Collections.shuffle(order, random);
+        int partition = random.nextInt(partitions);
         topics.reassign(topic, partition, order.subList(0, REPLICAS));
         moves++;
-        if (chance.nextInt(ONE_IN) == 0) {
-            topics.stayAsItWas(topic, partition);
+        if (random.nextInt(ONE_IN) == 0) {
+            topics.cancelReassignment(topic, partition);
             return;
         }
         long untilNs = System.nanoTime() + MOVE_WITHIN_MS * 1_000_000;
-        while (isOn && System.nanoTime() < untilNs && topics.isMoving(topic::equals)) {
-            LockSupport.parkNanos(LOOK_NS);
+        while (isRunning && System.nanoTime() < untilNs && topics.isReassigning(topic::equals)) {
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 }

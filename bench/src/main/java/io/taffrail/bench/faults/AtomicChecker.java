@@ -1,7 +1,7 @@
 package io.taffrail.bench.faults;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,11 +18,11 @@ final class AtomicChecker {
 
     private AtomicChecker() {}
 
-    static void check(History history, CheckResult result) {
+    static void check(ClientHistory history, CheckResult result) {
         Map<String, List<ReadRecord>> stored =
                 history.log().stream().collect(Collectors.groupingBy(ReadRecord::value));
         stored.forEach((value, records) -> checkStored(history, value, records, result));
-        for (Operation each : history.operations()) {
+        for (WriteOperation each : history.operations()) {
             List<ReadRecord> records = stored.getOrDefault(each.value(), List.of());
             if (each.outcome() == Outcome.OK && records.isEmpty()) {
                 result.add(Violation.LOST, each + " was acknowledged", each.endNs());
@@ -35,7 +35,7 @@ final class AtomicChecker {
     }
 
     private static void checkStored(
-            History history, String value, List<ReadRecord> records, CheckResult result) {
+            ClientHistory history, String value, List<ReadRecord> records, CheckResult result) {
         int wanted = value.startsWith(HttpLoad.TRANSACTION) ? PARTITIONS : 1;
         long partitions = records.stream().map(ReadRecord::partition).distinct().count();
         long atNs = records.getFirst().atNs();
@@ -48,7 +48,7 @@ final class AtomicChecker {
         }
     }
 
-    private static boolean isAt(Operation operation, ReadRecord record) {
+    private static boolean isAt(WriteOperation operation, ReadRecord record) {
         return record.partition() == operation.partition() && record.offset() == operation.offset();
     }
 }

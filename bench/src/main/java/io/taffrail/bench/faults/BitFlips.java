@@ -28,12 +28,12 @@ final class BitFlips {
 
     static List<Fault> all() {
         List<Fault> all = new ArrayList<>();
-        for (Role role : List.of(Role.LEADER, Role.FOLLOWER)) {
+        for (FaultTarget role : List.of(FaultTarget.LEADER, FaultTarget.FOLLOWER)) {
             // Damage at the same position in two replicas would amount to two failed disks, so each
             // load has one flip.
             all.add(
                     flip("flip-sealed", role, "sealed segment", ".log", List::getFirst)
-                            .onceInALoad());
+                            .oncePerLoad());
             all.add(flip("flip-active", role, "active segment", ".log", List::getLast));
             all.add(flip("flip-index", role, "offset index", ".index", List::getFirst));
             all.add(flip("flip-checkpoint", role, "checkpoint", CHECKPOINT, List::getFirst));
@@ -42,10 +42,11 @@ final class BitFlips {
         return all;
     }
 
-    private static Fault flip(String name, Role role, String what, String suffix, Choice choice) {
+    private static Fault flip(
+            String name, FaultTarget role, String what, String suffix, Choice choice) {
         return Fault.of(
-                        role == Role.LEADER ? name : name + "-" + role.word(),
-                        role.word() + ", " + what,
+                        role == FaultTarget.LEADER ? name : name + "-" + role.label(),
+                        role.label() + ", " + what,
                         context -> {
                             Node node = role.in(context);
                             // A broker with one partition has no journal until it gets another one.
@@ -53,14 +54,14 @@ final class BitFlips {
                                     "a %s in %s".formatted(what, node.data()),
                                     () -> has(node, file -> file.endsWith(suffix)));
                             context.kill(List.of(node));
-                            flip(choice.of(files(context, node, suffix)), context.chance());
+                            flip(choice.of(files(context, node, suffix)), context.random());
                             node.start();
-                            context.cluster().awaitWhole();
+                            context.cluster().awaitHealthy();
                             // Clients read from the leader, so the broker with the damage must
                             // lead.
                             context.cluster()
                                     .topics()
-                                    .giveLead(context.topic(), context.partition(), node);
+                                    .makeLeader(context.topic(), context.partition(), node);
                         })
                 .withBallast();
     }
@@ -68,14 +69,14 @@ final class BitFlips {
     /** The matching files of the partition and of the log directory. */
     private static List<Path> files(FaultContext context, Node node, String suffix)
             throws IOException {
-        String folder = "/" + context.topic() + "-" + context.partition() + "/";
+        String directory = "/" + context.topic() + "-" + context.partition() + "/";
         return files(
                 node,
                 file ->
                         file.endsWith(suffix)
                                 && (suffix.equals(CHECKPOINT)
                                         || suffix.equals(JOURNAL)
-                                        || file.contains(folder)));
+                                        || file.contains(directory)));
     }
 
     /** Whether a running node has a matching, non-empty file. */
@@ -108,9 +109,9 @@ final class BitFlips {
      * Flips a bit in the written part of the file, because indexes and Raft logs are padded with
      * zeros.
      */
-    static void flip(Path path, RandomGenerator chance) throws IOException {
-        long at = chance.nextLong(writtenBytes(Files.readAllBytes(path)));
-        int bit = chance.nextInt(8);
+    static void flip(Path path, RandomGenerator random) throws IOException {
+        long at = random.nextLong(writtenBytes(Files.readAllBytes(path)));
+        int bit = random.nextInt(8);
         try (var file = new RandomAccessFile(path.toFile(), "rw")) {
             file.seek(at);
             int value = file.read();

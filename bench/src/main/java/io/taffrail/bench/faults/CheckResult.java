@@ -8,7 +8,7 @@ import java.util.Map;
 /** The checker's findings: a count and a few descriptions for each kind of violation. */
 final class CheckResult {
 
-    private static final int TOLD_MAX = 5;
+    private static final int FINDINGS_PER_KIND_MAX = 5;
 
     /** The kinds of violations. */
     enum Violation {
@@ -58,6 +58,7 @@ final class CheckResult {
 
     /**
      * One violation.
+     *
      * @param atNs the {@link System#nanoTime} at which the record was acknowledged or read
      */
     record Finding(Violation violation, String what, long atNs) {
@@ -72,7 +73,7 @@ final class CheckResult {
 
     void add(Violation violation, String what, long atNs) {
         int count = counts.merge(violation, 1, Integer::sum);
-        if (count <= TOLD_MAX) {
+        if (count <= FINDINGS_PER_KIND_MAX) {
             findings.add(new Finding(violation, what, atNs));
         }
     }

@@ -1,7 +1,7 @@
 package io.taffrail.bench.faults;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks the history of a topic that is not compacted. The {@link History#FINAL} reader must have
- * read every partition to its end after the cluster recovered, and purged records before their
+ * Checks the history of a topic that is not compacted. The {@link ClientHistory#FINAL} reader must
+ * have read every partition to its end after the cluster recovered, and purged records before their
  * purge. Pure.
  */
 final class Checker {
 
-    private final History history;
+    private final ClientHistory history;
     private final CheckResult result = new CheckResult();
 
     private final Map<Place, String> values = new HashMap<>();
@@ -31,11 +31,11 @@ final class Checker {
         }
     }
 
-    private Checker(History history) {
+    private Checker(ClientHistory history) {
         this.history = history;
     }
 
-    static CheckResult judge(History history) {
+    static CheckResult check(ClientHistory history) {
         var checker = new Checker(history.ofClients(false));
         checker.readTheLog();
         checker.checkOperations();
@@ -51,10 +51,10 @@ final class Checker {
 
     /** A read of the whole log must return all records that were acknowledged before it started. */
     static void checkReadable(
-            History history, long startNs, List<ReadRecord> read, CheckResult result) {
+            ClientHistory history, long startNs, List<ReadRecord> read, CheckResult result) {
         Set<String> found = new HashSet<>();
         read.forEach(each -> found.add(each.partition() + "/" + each.value()));
-        for (Operation each : history.operations()) {
+        for (WriteOperation each : history.operations()) {
             if (each.outcome() == Outcome.OK
                     && each.endNs() < startNs
                     && !history.isPurged(each.partition(), each.offset())
@@ -100,7 +100,7 @@ final class Checker {
     }
 
     private void checkOperations() {
-        for (Operation each : history.operations()) {
+        for (WriteOperation each : history.operations()) {
             List<Place> found = places.getOrDefault(each.value(), List.of());
             if (each.outcome() == Outcome.OK) {
                 if (found.isEmpty()) {
@@ -121,8 +121,8 @@ final class Checker {
 
     /** Each client sends its records in order. Only the first copy of a record counts. */
     private void checkOrder() {
-        Map<String, List<Operation>> byClient = new TreeMap<>();
-        for (Operation each : history.operations()) {
+        Map<String, List<WriteOperation>> byClient = new TreeMap<>();
+        for (WriteOperation each : history.operations()) {
             if (each.outcome() == Outcome.OK && places.containsKey(each.value())) {
                 byClient.computeIfAbsent(
                                 each.client() + "[" + each.partition() + "]",
@@ -131,9 +131,9 @@ final class Checker {
             }
         }
         byClient.forEach((client, all) -> {
-            all.sort(Comparator.comparingLong(Operation::number));
+            all.sort(Comparator.comparingLong(WriteOperation::number));
             long before = -1;
-            for (Operation each : all) {
+            for (WriteOperation each : all) {
                 long offset = firstOffset(each);
                 if (offset < before) {
                     result.add(
@@ -150,12 +150,12 @@ final class Checker {
      * The position of an acknowledged record: the acknowledged offset, or that of its first copy in
      * the log if the response has no offset (DUPLICATE_SEQUENCE_NUMBER).
      */
-    private Place acknowledged(Operation operation) {
+    private Place acknowledged(WriteOperation operation) {
         long offset = operation.offset() >= 0 ? operation.offset() : firstOffset(operation);
         return new Place(operation.partition(), offset);
     }
 
-    private long firstOffset(Operation operation) {
+    private long firstOffset(WriteOperation operation) {
         return places.getOrDefault(operation.value(), List.of()).stream()
                 .filter(place -> place.partition() == operation.partition())
                 .mapToLong(Place::offset)

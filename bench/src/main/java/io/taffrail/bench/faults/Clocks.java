@@ -10,22 +10,22 @@ import java.util.Map;
 final class Clocks {
 
     private static final int HOUR_S = 3_600;
-    private static final int WRONG_S = 6;
-    private static final int RIGHT_AGAIN_S = 2;
+    private static final int SKEWED_S = 6;
+    private static final int RESTORED_S = 2;
 
     private Clocks() {}
 
     static List<Fault> all() {
         return List.of(
-                clock("clock-forward", Role.LEADER, "broker", HOUR_S),
-                clock("clock-back", Role.LEADER, "broker", -HOUR_S),
-                clock("clock-forward-controller", Role.CONTROLLER, "controller", HOUR_S),
-                clock("clock-back-controller", Role.CONTROLLER, "controller", -HOUR_S));
+                clock("clock-forward", FaultTarget.LEADER, "broker", HOUR_S),
+                clock("clock-back", FaultTarget.LEADER, "broker", -HOUR_S),
+                clock("clock-forward-controller", FaultTarget.CONTROLLER, "controller", HOUR_S),
+                clock("clock-back-controller", FaultTarget.CONTROLLER, "controller", -HOUR_S));
     }
 
     /** First restarts all nodes of the kind with libfaketime, one at a time. */
-    private static Fault clock(String name, Role role, String kind, int seconds) {
-        String title = role == Role.CONTROLLER ? "active controller" : role.word();
+    private static Fault clock(String name, FaultTarget role, String kind, int seconds) {
+        String title = role == FaultTarget.CONTROLLER ? "active controller" : role.label();
         return Fault.of(
                         name,
                         title + ", by an hour, while it leads",
@@ -33,18 +33,18 @@ final class Clocks {
                             requireFakeClock(role.in(context));
                             Path file = file(role.in(context));
                             Files.writeString(file, (seconds > 0 ? "+" : "") + seconds);
-                            context.rest(WRONG_S);
+                            context.sleep(SKEWED_S);
                             Files.writeString(file, "+0");
-                            context.rest(RIGHT_AGAIN_S);
+                            context.sleep(RESTORED_S);
                         })
-                .prepared(context -> {
+                .withPreparation(context -> {
                     for (Node each : context.cluster().nodes(kind)) {
                         Files.writeString(file(each), "+0");
                         each.addVariables(environment(file(each)));
                         restart(context, each);
                     }
                 })
-                .tidied(context -> {
+                .withCleanUp(context -> {
                     for (Node each : context.cluster().nodes(kind)) {
                         each.addVariables(Map.of("LD_PRELOAD", ""));
                         restart(context, each);
@@ -74,7 +74,7 @@ final class Clocks {
             throws IOException, InterruptedException {
         context.kill(List.of(node));
         node.start();
-        context.cluster().awaitWhole();
+        context.cluster().awaitHealthy();
     }
 
     private static Map<String, String> environment(Path file) {

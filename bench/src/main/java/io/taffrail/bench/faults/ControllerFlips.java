@@ -21,30 +21,32 @@ final class ControllerFlips {
     }
 
     /**
-     * @param isInOrder whether the controller is stopped gracefully, which leaves a snapshot,
-     * instead of killed
+     * @param isGraceful whether the controller is stopped gracefully, which leaves a snapshot,
+     *     instead of killed
      */
     private static Fault flip(
-            String name, String what, boolean isInOrder, Predicate<String> wanted) {
+            String name, String what, boolean isGraceful, Predicate<String> wanted) {
         return Fault.of(
                 name,
                 "any controller, " + what,
                 context -> {
                     Node node =
                             FaultContext.any(
-                                    context.cluster().nodes("controller"), context.chance());
+                                    context.cluster().nodes("controller"), context.random());
                     // These entries follow the damage in the log.
-                    context.promises().ask();
-                    if (isInOrder) {
-                        context.stopInOrder(node);
+                    context.createdTopics().create();
+                    if (isGraceful) {
+                        context.stopGracefully(node);
                     } else {
                         context.kill(List.of(node));
                     }
                     List<Path> files = BitFlips.files(node, wanted);
                     BitFlips.flip(
-                            isInOrder ? files.getLast() : FaultContext.any(files, context.chance()),
-                            context.chance());
-                    context.promises().ask();
+                            isGraceful
+                                    ? files.getLast()
+                                    : FaultContext.any(files, context.random()),
+                            context.random());
+                    context.createdTopics().create();
                     node.start();
                 });
     }

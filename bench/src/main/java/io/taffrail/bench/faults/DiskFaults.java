@@ -7,7 +7,7 @@ import java.util.List;
 /** Faults in which a disk fills up, becomes read-only, or loses unsynced data. */
 final class DiskFaults {
 
-    private static final int SICK_S = 6;
+    private static final int FAULT_S = 6;
 
     private DiskFaults() {}
 
@@ -19,7 +19,7 @@ final class DiskFaults {
                         "broker",
                         context -> {
                             context.disks().fill(context.leader());
-                            context.rest(SICK_S);
+                            context.sleep(FAULT_S);
                             context.disks().empty(context.leader());
                         }),
                 full(
@@ -28,7 +28,7 @@ final class DiskFaults {
                         "controller",
                         context -> {
                             context.disks().fill(context.controller());
-                            context.promises().askFor(SICK_S);
+                            context.createdTopics().createFor(FAULT_S);
                             context.disks().empty(context.controller());
                         }),
                 full(
@@ -36,8 +36,8 @@ final class DiskFaults {
                         "another controller, for 6 s from when the active one is killed",
                         "controller",
                         DiskFaults::electWithFullDisk),
-                readOnly("read-only", Role.LEADER, "broker"),
-                readOnly("read-only-controller", Role.CONTROLLER, "controller"),
+                readOnly("read-only", FaultTarget.LEADER, "broker"),
+                readOnly("read-only-controller", FaultTarget.CONTROLLER, "controller"),
                 powerLoss("power-loss", "all brokers at once", List.of("broker")),
                 powerLoss(
                         "power-loss-both",
@@ -49,11 +49,12 @@ final class DiskFaults {
         return kinds.stream().flatMap(kind -> context.cluster().nodes(kind).stream()).toList();
     }
 
-    private static Fault full(String name, String on, String kind, Fault.Step harm) {
-        return Fault.of(name, on, harm)
+    private static Fault full(String name, String on, String kind, Fault.Step inject) {
+        return Fault.of(name, on, inject)
                 .with(Trait.NEEDS_ROOT)
-                .prepared(context -> context.disks().moveToSmall(context.cluster().nodes(kind)))
-                .tidied(context -> context.disks().moveBack());
+                .withPreparation(
+                        context -> context.disks().moveToSmall(context.cluster().nodes(kind)))
+                .withCleanUp(context -> context.disks().moveBack());
     }
 
     /** The two remaining controllers need each other's votes, which they must write to disk. */
@@ -63,16 +64,16 @@ final class DiskFaults {
                 context.cluster().nodes("controller").stream()
                         .filter(each -> each != context.controller())
                         .toList();
-        Node full = FaultContext.any(others, context.chance());
+        Node full = FaultContext.any(others, context.random());
         context.disks().fill(full);
         context.kill(List.of(context.controller()));
-        context.promises().askFor(SICK_S);
+        context.createdTopics().createFor(FAULT_S);
         context.disks().empty(full);
     }
 
-    private static Fault readOnly(String name, Role role, String kind) {
-        String title = role == Role.CONTROLLER ? "active controller" : role.word();
-        return onLoops(
+    private static Fault readOnly(String name, FaultTarget role, String kind) {
+        String title = role == FaultTarget.CONTROLLER ? "active controller" : role.label();
+        return onLoopDevices(
                         Fault.of(
                                 name,
                                 title
@@ -80,20 +81,20 @@ final class DiskFaults {
                                 context -> {
                                     Node node = role.in(context);
                                     context.disks().makeReadOnly(node);
-                                    if (role == Role.CONTROLLER) {
-                                        context.promises().askFor(SICK_S);
+                                    if (role == FaultTarget.CONTROLLER) {
+                                        context.createdTopics().createFor(FAULT_S);
                                     } else {
-                                        context.rest(SICK_S);
+                                        context.sleep(FAULT_S);
                                     }
                                     context.kill(List.of(node));
-                                    context.disks().mountAgain(node);
+                                    context.disks().remount(node);
                                 }),
                         List.of(kind))
                 .with(Trait.MAY_EXIT);
     }
 
     private static Fault powerLoss(String name, String on, List<String> kinds) {
-        return onLoops(
+        return onLoopDevices(
                 Fault.of(
                         name,
                         on + ": ext4 shut down without its journal",
@@ -104,15 +105,15 @@ final class DiskFaults {
                             }
                             context.kill(nodes);
                             for (Node each : nodes) {
-                                context.disks().mountAgain(each);
+                                context.disks().remount(each);
                             }
                         }),
                 kinds);
     }
 
-    private static Fault onLoops(Fault fault, List<String> kinds) {
+    private static Fault onLoopDevices(Fault fault, List<String> kinds) {
         return fault.with(Trait.NEEDS_ROOT)
-                .prepared(context -> context.disks().moveToLoop(nodes(context, kinds)))
-                .tidied(context -> context.disks().moveBack());
+                .withPreparation(context -> context.disks().moveToLoop(nodes(context, kinds)))
+                .withCleanUp(context -> context.disks().moveBack());
     }
 }

@@ -82,21 +82,22 @@ final class Disks implements AutoCloseable {
     private void move(Node node, Disk disk) throws IOException, InterruptedException {
         if (!disk.equals(SMALL)) {
             Files.deleteIfExists(image(node));
-            Shell.run("truncate", "-s", Long.toString(disk.bytes()), image(node).toString());
-            Shell.run("mkfs." + disk.fileSystem(), "-q", image(node).toString());
+            ExternalCommand.run(
+                    "truncate", "-s", Long.toString(disk.bytes()), image(node).toString());
+            ExternalCommand.run("mkfs." + disk.fileSystem(), "-q", image(node).toString());
         }
-        end(node);
+        kill(node);
         Path before = node.data().resolveSibling("data-before");
-        Shell.run("rm", "-rf", before.toString());
+        ExternalCommand.run("rm", "-rf", before.toString());
         Files.move(node.data(), before);
         Files.createDirectories(node.data());
         mount(node, disk);
         moved.put(node, disk);
         Files.deleteIfExists(node.data().resolve("lost+found"));
-        Shell.run("cp", "-a", before + "/.", node.data().toString());
+        ExternalCommand.run("cp", "-a", before + "/.", node.data().toString());
         // The node counts these files as durable, so a simulated power loss must not delete them.
-        Shell.run("sync", "-f", node.data().toString());
-        Shell.run("rm", "-rf", before.toString());
+        ExternalCommand.run("sync", "-f", node.data().toString());
+        ExternalCommand.run("rm", "-rf", before.toString());
     }
 
     private static Path image(Node node) {
@@ -111,10 +112,11 @@ final class Disks implements AutoCloseable {
                     default -> "loop";
                 };
         String source = disk.equals(SMALL) ? "tmpfs" : image(node).toString();
-        Shell.run("mount", "-t", disk.fileSystem(), "-o", options, source, node.data().toString());
+        ExternalCommand.run(
+                "mount", "-t", disk.fileSystem(), "-o", options, source, node.data().toString());
     }
 
-    private static void end(Node node) throws IOException, InterruptedException {
+    private static void kill(Node node) throws IOException, InterruptedException {
         node.signal("KILL");
         FaultCluster.await(node.name() + " to go", () -> node.handle().isEmpty());
     }
@@ -122,7 +124,8 @@ final class Disks implements AutoCloseable {
     void fill(Node node) throws IOException, InterruptedException {
         requireMoved(node);
         Path ballast = node.data().resolve("ballast");
-        Shell.run("bash", "-c", "cat /dev/zero > \"$0\" 2>/dev/null || true", ballast.toString());
+        ExternalCommand.run(
+                "bash", "-c", "cat /dev/zero > \"$0\" 2>/dev/null || true", ballast.toString());
     }
 
     void empty(Node node) throws IOException {
@@ -136,13 +139,15 @@ final class Disks implements AutoCloseable {
     void stopWriting(Node node) throws IOException, InterruptedException {
         requireMoved(node);
         node.signal("STOP");
-        Shell.run("python3", "-c", SHUT_DOWN, node.data().toString());
+        ExternalCommand.run("python3", "-c", SHUT_DOWN, node.data().toString());
     }
 
     /** Triggers an error in the node's file system, so that the kernel makes it read-only. */
     void makeReadOnly(Node node) throws IOException, InterruptedException {
         requireMoved(node);
-        String device = Shell.run("findmnt", "-n", "-o", "SOURCE", node.data().toString()).strip();
+        String device =
+                ExternalCommand.run("findmnt", "-n", "-o", "SOURCE", node.data().toString())
+                        .strip();
         Path trigger = Path.of("/sys/fs/ext4", device.replace("/dev/", ""), "trigger_fs_error");
         Files.writeString(trigger, "the matrix wants it");
     }
@@ -155,10 +160,11 @@ final class Disks implements AutoCloseable {
     }
 
     /** Checks the file system of a stopped node, as at boot, and mounts it again. */
-    void mountAgain(Node node) throws IOException, InterruptedException {
+    void remount(Node node) throws IOException, InterruptedException {
         unmount(node);
         // Exit statuses 1 and 2 mean that errors were corrected.
-        Shell.run("bash", "-c", "e2fsck -fy \"$0\" || [ $? -le 2 ]", image(node).toString());
+        ExternalCommand.run(
+                "bash", "-c", "e2fsck -fy \"$0\" || [ $? -le 2 ]", image(node).toString());
         mount(node, LOOP);
     }
 
@@ -168,7 +174,7 @@ final class Disks implements AutoCloseable {
                 "no process to use " + node.data(),
                 () -> {
                     try {
-                        Shell.run("umount", node.data().toString());
+                        ExternalCommand.run("umount", node.data().toString());
                         return true;
                     } catch (IOException | InterruptedException e) {
                         return false;
@@ -182,10 +188,10 @@ final class Disks implements AutoCloseable {
         cluster.startAll();
     }
 
-    private void takeAway(Node node) throws IOException, InterruptedException {
-        end(node);
+    private void removeDisk(Node node) throws IOException, InterruptedException {
+        kill(node);
         Path back = node.data().resolveSibling("data-back");
-        Shell.run("cp", "-a", node.data().toString(), back.toString());
+        ExternalCommand.run("cp", "-a", node.data().toString(), back.toString());
         Files.deleteIfExists(back.resolve("ballast"));
         unmount(node);
         Files.deleteIfExists(image(node));
@@ -197,7 +203,7 @@ final class Disks implements AutoCloseable {
     @Override
     public void close() throws IOException, InterruptedException {
         for (Node each : List.copyOf(moved.keySet())) {
-            takeAway(each);
+            removeDisk(each);
         }
     }
 }

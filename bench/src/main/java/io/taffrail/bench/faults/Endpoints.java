@@ -32,8 +32,8 @@ record Endpoints(String bootstrap, List<String> gateways, boolean hasTls) {
                 kafka(settings), new StringDeserializer(), new StringDeserializer());
     }
 
-    GatewayClient http() {
-        return new GatewayClient(gateways);
+    FailoverHttpClient http() {
+        return new FailoverHttpClient(gateways);
     }
 
     /** The gateways in rotation. */

@@ -7,13 +7,14 @@ import java.util.Set;
 
 /**
  * One kind of fault. The runner restarts any process that the fault stops.
+ *
  * @param name its name on the command line
  * @param on a description of the affected nodes
  * @param prepare runs before the load starts
- * @param harm runs under load, once per round, and reverts the fault before it returns
- * @param tidy runs after the load has been checked
+ * @param inject runs under load, once per round, and reverts the fault before it returns
+ * @param cleanUp runs after the load has been checked
  */
-record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm, Step tidy) {
+record Fault(String name, String on, Set<Trait> traits, Step prepare, Step inject, Step cleanUp) {
 
     /** A requirement of a fault, or an expectation of the checks. */
     enum Trait {
@@ -45,40 +46,41 @@ record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm,
     private static final String MOVES = "+moves";
     private static final Step NOTHING = context -> {};
 
-    static Fault of(String name, String on, Step harm) {
-        return new Fault(name, on, Set.of(), NOTHING, harm, NOTHING);
+    static Fault of(String name, String on, Step inject) {
+        return new Fault(name, on, Set.of(), NOTHING, inject, NOTHING);
     }
 
     /**
      * A fault for a cluster with one network namespace per node. It ends by healing all network
      * partitions.
      */
-    static Fault ofNetwork(String name, String on, Step harm) {
-        Step harmAndHeal =
+    static Fault ofNetwork(String name, String on, Step inject) {
+        Step injectAndHeal =
                 context -> {
-                    harm.run(context);
+                    inject.run(context);
                     context.heal();
                 };
-        return of(name, on, harmAndHeal).with(Trait.APART, Trait.NEEDS_ROOT, Trait.NEEDS_PLAINTEXT);
+        return of(name, on, injectAndHeal)
+                .with(Trait.APART, Trait.NEEDS_ROOT, Trait.NEEDS_PLAINTEXT);
     }
 
     /** A fault of the node that has the role. */
-    static Fault of(String name, Role role, Step harm) {
-        Fault fault = of(name + "-" + role.word(), role.word(), harm);
-        return role == Role.GATEWAY ? fault : fault.with(Trait.SPARES_GATEWAYS);
+    static Fault of(String name, FaultTarget role, Step inject) {
+        Fault fault = of(name + "-" + role.label(), role.label(), inject);
+        return role == FaultTarget.GATEWAY ? fault : fault.with(Trait.SPARES_GATEWAYS);
     }
 
     Fault with(Trait... more) {
         Set<Trait> all = new HashSet<>(traits);
         all.addAll(List.of(more));
-        return new Fault(name, on, Set.copyOf(all), prepare, harm, tidy);
+        return new Fault(name, on, Set.copyOf(all), prepare, inject, cleanUp);
     }
 
     boolean has(Trait trait) {
         return traits.contains(trait);
     }
 
-    boolean isApart() {
+    boolean needsNamespaces() {
         return has(Trait.APART);
     }
 
@@ -86,25 +88,31 @@ record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm,
         return has(Trait.MOVING);
     }
 
-    Fault prepared(Step before) {
-        return new Fault(name, on, traits, before, harm, tidy);
+    Fault withPreparation(Step before) {
+        return new Fault(name, on, traits, before, inject, cleanUp);
     }
 
-    Fault tidied(Step after) {
-        return new Fault(name, on, traits, prepare, harm, after);
+    Fault withCleanUp(Step after) {
+        return new Fault(name, on, traits, prepare, inject, after);
     }
 
     Fault withBallast() {
         return with(Trait.BALLAST);
     }
 
-    Fault onceInALoad() {
+    Fault oncePerLoad() {
         return with(Trait.ONCE);
     }
 
     /** The same fault with concurrent {@link AdministrativeChanges}. */
     Fault whileMoving() {
-        return new Fault(name + MOVES, on + ", while replicas move", traits, prepare, harm, tidy)
+        return new Fault(
+                        name + MOVES,
+                        on + ", while replicas move",
+                        traits,
+                        prepare,
+                        inject,
+                        cleanUp)
                 .with(Trait.MOVING);
     }
 
@@ -112,8 +120,8 @@ record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm,
     static List<Fault> named(String wanted) {
         boolean isMoving = wanted.endsWith(MOVES);
         String name = isMoving ? wanted.substring(0, wanted.length() - MOVES.length()) : wanted;
-        return Faults.all().stream()
-                .filter(each -> each.name.equals(name) || Faults.isInSet(each, name))
+        return FaultCatalog.all().stream()
+                .filter(each -> each.name.equals(name) || FaultCatalog.isInSet(each, name))
                 .map(each -> isMoving ? each.whileMoving() : each)
                 .toList();
     }

@@ -26,7 +26,7 @@ final class FaultCluster implements AutoCloseable {
 
     private static final int CONTROLLERS = 3;
     private static final int GATEWAYS = 2;
-    private static final long LOOK_NS = 100_000_000;
+    private static final long POLL_NS = 100_000_000;
     private static final long WITHIN_NS = 90_000_000_000L;
     private static final long RETURN_NS = 30_000_000_000L;
     private static final String LOOPBACK = "127.0.0.1";
@@ -37,17 +37,18 @@ final class FaultCluster implements AutoCloseable {
     private final @Nullable Namespaces network;
     private final URI webhookUrl;
     private final Endpoints endpoints;
-    private final Topics topics;
+    private final FaultTopicAdmin topics;
     private @Nullable Node spare;
 
     /**
-     * @param isApart whether each node gets a network namespace of its own
+     * @param usesNamespaces whether each node gets a network namespace of its own
      * @param hasSpare whether one more broker can be added later
      */
-    record Shape(boolean isApart, int brokers, boolean hasSpare) {}
+    record Shape(boolean usesNamespaces, int brokers, boolean hasSpare) {}
 
     /**
      * Creates the directories of the nodes, without starting them.
+     *
      * @param home the directory of the launcher
      * @param directory the data directory, which must not exist
      * @param port the first of about 200 free ports
@@ -64,14 +65,15 @@ final class FaultCluster implements AutoCloseable {
                                 directory,
                                 port,
                                 shape.brokers() + (shape.hasSpare() ? 1 : 0)));
-        this.network = shape.isApart() ? new Namespaces(directory.resolveSibling(HOSTS)) : null;
+        this.network =
+                shape.usesNamespaces() ? new Namespaces(directory.resolveSibling(HOSTS)) : null;
         if (network != null) {
             try {
                 for (Node each : nodes) {
                     each.runUnder(network.add(each.name()));
                     each.addVariables(network.environment());
                 }
-                giveAddresses(nodes, network);
+                assignAddresses(nodes, network);
             } catch (IOException e) {
                 network.close();
                 throw e;
@@ -98,7 +100,7 @@ final class FaultCluster implements AutoCloseable {
                         bootstrap(nodes),
                         List.of(node("gateway-1").url(), node("gateway-2").url()),
                         keyStore != null);
-        this.topics = new Topics(endpoints);
+        this.topics = new FaultTopicAdmin(endpoints);
     }
 
     /**
@@ -106,7 +108,7 @@ final class FaultCluster implements AutoCloseable {
      */
     private static List<Node> layOut(Path home, Path directory, int port, int brokers)
             throws IOException, InterruptedException {
-        Path told = Files.createTempFile("taffrail-cluster-up", ".log");
+        Path output = Files.createTempFile("taffrail-cluster-up", ".log");
         Process up =
                 new ProcessBuilder(
                                 home.resolve("taffrail").toString(),
@@ -123,7 +125,7 @@ final class FaultCluster implements AutoCloseable {
                                 "--port-base",
                                 Integer.toString(port + 100))
                         .redirectErrorStream(true)
-                        .redirectOutput(told.toFile())
+                        .redirectOutput(output.toFile())
                         .start();
         int nodeCount = CONTROLLERS + brokers + GATEWAYS;
         await(
@@ -135,22 +137,23 @@ final class FaultCluster implements AutoCloseable {
         if (nodes.size() != nodeCount) {
             throw new IllegalStateException(
                     "%d of %d nodes were started: %s"
-                            .formatted(nodes.size(), nodeCount, Files.readString(told)));
+                            .formatted(nodes.size(), nodeCount, Files.readString(output)));
         }
-        Files.delete(told);
+        Files.delete(output);
         for (Node each : nodes) {
             each.signal("KILL");
         }
         for (Node each : nodes) {
             await(each.name() + " to go", () -> each.handle().isEmpty());
-            Shell.run("rm", "-rf", each.data().toString());
+            ExternalCommand.run("rm", "-rf", each.data().toString());
         }
         return nodes;
     }
 
     private static List<Node> startedNodes(Path home, Path directory) {
-        try (Stream<Path> folders = Files.list(directory)) {
-            return folders.filter(folder -> Files.exists(folder.resolve("pid")))
+        try (Stream<Path> directories = Files.list(directory)) {
+            return directories
+                    .filter(folder -> Files.exists(folder.resolve("pid")))
                     .map(folder -> new Node(home, folder))
                     .filter(node -> node.handle().isPresent())
                     .sorted(Comparator.comparing(Node::name))
@@ -163,7 +166,7 @@ final class FaultCluster implements AutoCloseable {
     /**
      * Each port belongs to one node, so every address with that port gets that node's host name.
      */
-    private static void giveAddresses(List<Node> nodes, Namespaces network) throws IOException {
+    private static void assignAddresses(List<Node> nodes, Namespaces network) throws IOException {
         for (Node reader : nodes) {
             String text = Files.readString(reader.settingsFile()).replace("\\:", ":");
             for (Node each : nodes) {
@@ -205,7 +208,7 @@ final class FaultCluster implements AutoCloseable {
 
     void startAll() throws IOException {
         startAndAwaitListeners();
-        awaitWhole();
+        awaitHealthy();
     }
 
     /**
@@ -250,7 +253,7 @@ final class FaultCluster implements AutoCloseable {
      * Waits until every node is ready, every replica is in sync, and all controllers have caught up
      * with the active one and report the same metadata.
      */
-    void awaitWhole() {
+    void awaitHealthy() {
         for (Node each : nodes) {
             awaitNode(each, "ready", each::isReady);
         }
@@ -268,14 +271,14 @@ final class FaultCluster implements AutoCloseable {
 
     private boolean isAgreedOn(String what) {
         List<Node> controllers = nodes("controller");
-        List<String> told =
+        List<String> output =
                 controllers.stream()
                         .flatMap(each -> each.get("/controller/v1/" + what + "?size=1000").stream())
                         // The time of a row depends on the batching of commands, so it is not
                         // compared.
                         .map(text -> text.replaceAll("\"appliedIndex\":\\d+", ""))
                         .toList();
-        return told.size() == controllers.size() && told.stream().distinct().count() == 1;
+        return output.size() == controllers.size() && output.stream().distinct().count() == 1;
     }
 
     private boolean isInSync() {
@@ -303,7 +306,7 @@ final class FaultCluster implements AutoCloseable {
 
     /** Performs a rolling restart with the operator's command. */
     void rollingRestart() throws IOException, InterruptedException {
-        Shell.run(
+        ExternalCommand.run(
                 NodeSettings.environment(webhookUrl),
                 home.resolve("taffrail").toString(),
                 "cluster",
@@ -335,7 +338,7 @@ final class FaultCluster implements AutoCloseable {
         return webhookUrl;
     }
 
-    Topics topics() {
+    FaultTopicAdmin topics() {
         return topics;
     }
 
@@ -350,7 +353,7 @@ final class FaultCluster implements AutoCloseable {
                 throw new IllegalStateException(
                         "waited %d s in vain for %s".formatted(withinNs / 1_000_000_000, what));
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 
@@ -375,7 +378,7 @@ final class FaultCluster implements AutoCloseable {
             for (String line : Files.readAllLines(Path.of("/proc/mounts"))) {
                 String at = line.split(" ")[1].replace("\\040", " ");
                 if (Path.of(at).startsWith(directory.toRealPath())) {
-                    Shell.run("umount", "-l", at);
+                    ExternalCommand.run("umount", "-l", at);
                 }
             }
         } catch (IOException | InterruptedException e) {

@@ -9,9 +9,10 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * The roles of the nodes when a fault begins, and the actions that faults consist of.
+ *
  * @param partition the partition that the leader and follower roles refer to
- * @param promises the topics that are created during a fault
- * @param chance the source of all random choices
+ * @param createdTopics the topics that are created during a fault
+ * @param random the source of all random choices
  */
 record FaultContext(
         FaultCluster cluster,
@@ -22,10 +23,10 @@ record FaultContext(
         Node controller,
         Node gateway,
         Disks disks,
-        AcknowledgedTopics promises,
-        RandomGenerator chance) {
+        AcknowledgedTopics createdTopics,
+        RandomGenerator random) {
 
-    private static final int LONG_ENOUGH_S = 4;
+    private static final int DETECTION_S = 4;
 
     /**
      * Assigns the roles. If possible, the follower is a broker that leads no partition of the
@@ -35,10 +36,10 @@ record FaultContext(
             FaultCluster cluster,
             RecordedLoad load,
             Disks disks,
-            AcknowledgedTopics promises,
-            RandomGenerator chance) {
+            AcknowledgedTopics createdTopics,
+            RandomGenerator random) {
         List<TopicPartitionInfo> partitions = cluster.topics().awaitLeaders(load.topic().name());
-        TopicPartitionInfo partition = any(partitions, chance);
+        TopicPartitionInfo partition = any(partitions, random);
         int leader = partition.leader().id();
         Set<Integer> leaders =
                 partitions.stream().map(each -> each.leader().id()).collect(Collectors.toSet());
@@ -54,20 +55,20 @@ record FaultContext(
                 load,
                 partition.partition(),
                 cluster.node("broker-" + leader),
-                any(idle.isEmpty() ? followers : idle, chance),
+                any(idle.isEmpty() ? followers : idle, random),
                 cluster.activeController(),
-                any(cluster.nodes("gateway"), chance),
+                any(cluster.nodes("gateway"), random),
                 disks,
-                promises,
-                chance);
+                createdTopics,
+                random);
     }
 
     String topic() {
         return load.topic().name();
     }
 
-    static <T> T any(List<T> all, RandomGenerator chance) {
-        return all.get(chance.nextInt(all.size()));
+    static <T> T any(List<T> all, RandomGenerator random) {
+        return all.get(random.nextInt(all.size()));
     }
 
     /** Such as {@code leader broker-1 of partition 0, follower broker-2 …}. */
@@ -93,35 +94,35 @@ record FaultContext(
     /** Kills the nodes, and restarts them after a delay. */
     void killAndRestart(List<Node> nodes) throws IOException, InterruptedException {
         kill(nodes);
-        rest(LONG_ENOUGH_S);
+        sleep(DETECTION_S);
         for (Node each : nodes) {
             each.start();
         }
     }
 
     /** Stops the node gracefully, as an operator would. */
-    void stopInOrder(Node node) throws IOException, InterruptedException {
+    void stopGracefully(Node node) throws IOException, InterruptedException {
         node.signal("TERM");
         FaultCluster.await(node.name() + " to stop", () -> node.handle().isEmpty());
     }
 
-    void hold(Node node, int seconds) throws IOException, InterruptedException {
+    void pause(Node node, int seconds) throws IOException, InterruptedException {
         node.signal("STOP");
-        rest(seconds);
+        sleep(seconds);
         node.signal("CONT");
     }
 
     /** Suspends the node's process with SIGSTOP, and restarts the node after a delay. */
     void stopProcess(Node node) throws IOException, InterruptedException {
         node.stopProcess();
-        rest(LONG_ENOUGH_S);
+        sleep(DETECTION_S);
         FaultCluster.await(node.name() + " to be ended", () -> node.handle().isEmpty());
         node.start();
     }
 
-    void cutBothWays(Node one, Node other) throws IOException, InterruptedException {
-        cluster.network().cut(one.name(), other.name());
-        cluster.network().cut(other.name(), one.name());
+    void disconnect(Node one, Node other) throws IOException, InterruptedException {
+        cluster.network().drop(one.name(), other.name());
+        cluster.network().drop(other.name(), one.name());
     }
 
     void heal() throws IOException, InterruptedException {
@@ -130,13 +131,13 @@ record FaultContext(
         }
     }
 
-    void rest(int seconds) {
+    void sleep(int seconds) {
         Clients.sleep(seconds * 1_000_000_000L);
     }
 
     /** Waits until the other nodes have noticed a failure and all writers have continued. */
     void keepDown() {
-        long untilNs = System.nanoTime() + LONG_ENOUGH_S * 1_000_000_000L;
+        long untilNs = System.nanoTime() + DETECTION_S * 1_000_000_000L;
         load.checkWritable();
         Clients.sleep(untilNs - System.nanoTime());
     }
@@ -145,9 +146,9 @@ record FaultContext(
      * Waits or not, at random, so that the next step runs after or before the other nodes have
      * detected the failure.
      */
-    void restPerhaps() {
-        if (chance.nextBoolean()) {
-            rest(LONG_ENOUGH_S);
+    void maybeSleep() {
+        if (random.nextBoolean()) {
+            sleep(DETECTION_S);
         }
     }
 }

@@ -25,7 +25,7 @@ final class FaultLoad {
     private final RecordedLoad load;
     private final long seed;
     private final int first;
-    private final AcknowledgedTopics promises;
+    private final AcknowledgedTopics createdTopics;
     private final AdministrativeChanges changes;
     private final List<Round> rounds = new ArrayList<>();
     private final List<Interval> outages = new ArrayList<>();
@@ -49,13 +49,13 @@ final class FaultLoad {
         this.seed = seed;
         this.first = first;
         this.load = new RecordedLoad(cluster, topic, options);
-        this.promises = new AcknowledgedTopics(cluster.topics(), "promised-" + topic);
+        this.createdTopics = new AcknowledgedTopics(cluster.topics(), "promised-" + topic);
         this.changes =
                 new AdministrativeChanges(
                         cluster.topics(),
                         topic,
                         RecordedLoad.PARTITIONS,
-                        promises,
+                        createdTopics,
                         cluster.nodes("broker").stream().map(Node::number).toList(),
                         new SplittableRandom(seed + first));
     }
@@ -88,10 +88,10 @@ final class FaultLoad {
         Load outcome = report();
         if (outcome.result().isClean()) {
             for (Fault each : faults) {
-                each.tidy().run(context(seed));
+                each.cleanUp().run(context(seed));
             }
             cluster.startAll();
-            promises.tidy();
+            createdTopics.deleteAll();
             load.deleteTopics();
         }
         return outcome;
@@ -108,7 +108,7 @@ final class FaultLoad {
     }
 
     private FaultContext context(long seed) {
-        return FaultContext.of(cluster, load, disks, promises, new SplittableRandom(seed));
+        return FaultContext.of(cluster, load, disks, createdTopics, new SplittableRandom(seed));
     }
 
     private void round(Fault fault, int number, int seconds)
@@ -120,16 +120,16 @@ final class FaultLoad {
         if (fault.isMoving()) {
             changes.begin();
         }
-        fault.harm().run(context);
+        fault.inject().run(context);
         checkExits(fault.has(Trait.MAY_EXIT));
         for (Node each : cluster.nodes()) {
             each.start();
         }
         if (fault.isMoving()) {
-            changes.settle();
+            changes.stopAndWait();
         }
-        cluster.awaitWhole();
-        promises.requireKept();
+        cluster.awaitHealthy();
+        createdTopics.requireKept();
         System.err.printf(
                 "%s, %s: healthy after %d ms%n",
                 name, rounds.getLast(), (System.nanoTime() - fromNs) / 1_000_000);

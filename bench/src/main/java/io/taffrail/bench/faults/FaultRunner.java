@@ -46,7 +46,7 @@ public final class FaultRunner {
     private @Nullable FaultCluster current;
     private FaultCluster.@Nullable Shape currentShape;
     private int clusters;
-    private boolean isWrong;
+    private boolean hasFailed;
 
     FaultRunner(LoadOptions options) throws IOException, InterruptedException {
         this.home = Path.of(options.text("home")).toAbsolutePath();
@@ -97,25 +97,25 @@ public final class FaultRunner {
             throw new IllegalArgumentException(
                     "none of the selected faults can run: select others");
         }
-        if (Stream.concat(mixed.stream(), separate.stream()).anyMatch(Fault::isApart)) {
+        if (Stream.concat(mixed.stream(), separate.stream()).anyMatch(Fault::needsNamespaces)) {
             Namespaces.resolveFrom(runner.data.resolve(FaultCluster.HOSTS));
         }
         // The nodes stop when this process exits.
-        Runtime.getRuntime().addShutdownHook(new Thread(runner::putAside));
+        Runtime.getRuntime().addShutdownHook(new Thread(runner::stopCluster));
         System.err.println("repeat this run with --seed " + runner.seed);
         System.out.println(FaultTable.head());
         if (!mixed.isEmpty()) {
-            List<Fault> schedule = Faults.mix(mixed, runner.runs, runner.seed);
+            List<Fault> schedule = FaultCatalog.mix(mixed, runner.runs, runner.seed);
             System.out.println(
                     FaultTable.row("mix", mix, runner.run("mix", schedule, 1).stream().toList()));
         }
         // Sorted so that consecutive faults can share a cluster.
-        separate.sort(Comparator.comparing(Fault::isApart).thenComparing(Fault::isMoving));
+        separate.sort(Comparator.comparing(Fault::needsNamespaces).thenComparing(Fault::isMoving));
         for (Fault each : separate) {
             System.out.println(FaultTable.row(each.name(), each.on(), runner.run(each)));
         }
         // Interrupted clients may have left threads that wait for their timeouts.
-        System.exit(runner.isWrong ? 1 : 0);
+        System.exit(runner.hasFailed ? 1 : 0);
     }
 
     /** The named faults, without those that cannot run here. */
@@ -129,7 +129,7 @@ public final class FaultRunner {
                                 + name
                                 + ": use all, processes, network, features or some of these, each also with"
                                 + " +moves at its end: "
-                                + Faults.all().stream().map(Fault::name).toList());
+                                + FaultCatalog.all().stream().map(Fault::name).toList());
             }
             found.stream().filter(this::canRun).forEach(each -> wanted.put(each.name(), each));
         }
@@ -151,7 +151,7 @@ public final class FaultRunner {
     private List<Load> run(Fault fault) throws IOException, InterruptedException {
         List<Load> all = new ArrayList<>();
         int first = 1;
-        for (int count : Round.dealOut(runs, fault.has(Trait.ONCE) ? 1 : perLoad)) {
+        for (int count : Round.distribute(runs, fault.has(Trait.ONCE) ? 1 : perLoad)) {
             run(fault.name(), Collections.nCopies(count, fault), first).ifPresent(all::add);
             first += count;
         }
@@ -163,7 +163,7 @@ public final class FaultRunner {
         FaultCluster cluster =
                 cluster(
                         new FaultCluster.Shape(
-                                schedule.stream().anyMatch(Fault::isApart),
+                                schedule.stream().anyMatch(Fault::needsNamespaces),
                                 schedule.stream().anyMatch(Fault::isMoving) ? BROKERS + 1 : BROKERS,
                                 schedule.stream().anyMatch(each -> each.has(Trait.ADDS_BROKER))));
         Load load;
@@ -173,14 +173,14 @@ public final class FaultRunner {
                             .run(schedule, seconds);
         } catch (IllegalStateException | IOException | KafkaException e) {
             System.err.println(name + ", " + e.getMessage());
-            keep(cluster);
+            keepForDiagnosis(cluster);
             return Optional.empty();
         }
         System.err.printf(
                 "%s, rounds %d to %d: %s, %d operations%n",
                 name, first, first + schedule.size() - 1, load.result(), load.operations());
         if (!load.result().isClean()) {
-            keep(cluster);
+            keepForDiagnosis(cluster);
         }
         return Optional.of(load);
     }
@@ -192,8 +192,9 @@ public final class FaultRunner {
         if (present != null && shape.equals(currentShape) && !shape.hasSpare()) {
             return present;
         }
-        putAside();
-        Path directory = data.resolve((shape.isApart() ? "apart-" : "together-") + ++clusters);
+        stopCluster();
+        Path directory =
+                data.resolve((shape.usesNamespaces() ? "apart-" : "together-") + ++clusters);
         var fresh = new FaultCluster(home, directory, port, shape, keyStore);
         current = fresh;
         currentShape = shape;
@@ -201,14 +202,14 @@ public final class FaultRunner {
         return fresh;
     }
 
-    private void keep(FaultCluster cluster) {
-        isWrong = true;
+    private void keepForDiagnosis(FaultCluster cluster) {
+        hasFailed = true;
         System.err.println("the nodes stay as they were in " + cluster.directory());
-        putAside();
+        stopCluster();
     }
 
     /** Stops the cluster. The next load gets a new one. */
-    private synchronized void putAside() {
+    private synchronized void stopCluster() {
         FaultCluster present = current;
         if (present != null) {
             present.close();

@@ -1,7 +1,7 @@
 package io.taffrail.bench.faults;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,12 +15,13 @@ final class FaultTable {
 
     /**
      * The outcome of one load.
+     *
      * @param gaps one entry per round
      */
     record Load(long operations, long notOk, CheckResult result, List<RoundGaps> gaps) {
 
-        static Load of(History history, CheckResult result, List<Round> rounds) {
-            List<Operation> operations = history.operations();
+        static Load of(ClientHistory history, CheckResult result, List<Round> rounds) {
+            List<WriteOperation> operations = history.operations();
             return new Load(
                     operations.size(),
                     operations.stream().filter(each -> each.outcome() != Outcome.OK).count(),

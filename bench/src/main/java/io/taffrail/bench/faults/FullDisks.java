@@ -42,8 +42,8 @@ final class FullDisks {
     private static Fault fault(String name, String on, Variant variant) {
         return Fault.of(name, on, context -> fillAndRecover(context, variant))
                 .with(Trait.NEEDS_ROOT)
-                .prepared(context -> context.disks().moveToFillable(nodes(context, variant)))
-                .tidied(context -> context.disks().moveBack());
+                .withPreparation(context -> context.disks().moveToFillable(nodes(context, variant)))
+                .withCleanUp(context -> context.disks().moveBack());
     }
 
     private static List<Node> nodes(FaultContext context, Variant variant) {
@@ -57,7 +57,7 @@ final class FullDisks {
     private static void fillAndRecover(FaultContext context, Variant variant)
             throws IOException, InterruptedException {
         RecordedLoad load = context.load();
-        Topics topics = context.cluster().topics().withDefaultTimeouts();
+        FaultTopicAdmin topics = context.cluster().topics().withDefaultTimeouts();
         // With a single segment, retention needs a new file before it can free anything.
         RecordedTopic filler =
                 load.createTopic(

@@ -1,6 +1,6 @@
 package io.taffrail.bench.faults;
 
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +15,7 @@ final class Gaps {
 
     /**
      * One client's longest gap.
+     *
      * @param client its name, with the partition if the client chooses one
      * @param afterMs the start of the gap, relative to the start of the observed period
      */
@@ -28,12 +29,13 @@ final class Gaps {
     /**
      * The longest time without an acknowledgement, for each client and partition. A client that
      * does not choose partitions has one gap overall.
+     *
      * @param fromNs the start of the observed period, which ends at {@code toNs}; a gap that is
-     * still open ends there too
+     *     still open ends there too
      */
-    static List<Gap> ofWriters(List<Operation> operations, long fromNs, long toNs) {
+    static List<Gap> ofWriters(List<WriteOperation> operations, long fromNs, long toNs) {
         Map<String, LongStream.Builder> successes = new TreeMap<>();
-        for (Operation each : operations) {
+        for (WriteOperation each : operations) {
             String name = each.client();
             String key = name.equals(RestWriter.NAME) ? name : name + "/" + each.partition();
             LongStream.Builder times =

@@ -1,8 +1,8 @@
 package io.taffrail.bench.faults;
 
-import io.taffrail.bench.faults.GatewayClient.Response;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.FailoverHttpClient.Response;
 import io.taffrail.bench.faults.TableChecker.Lookup;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,15 +23,15 @@ final class HttpLoad {
     private final Endpoints endpoints;
     private final String topic;
     private final String table;
-    private final History appends;
-    private final History updates;
+    private final ClientHistory appends;
+    private final ClientHistory updates;
     private final Clients clients;
     private final long periodNs;
     private final Queue<Lookup> lookups = new ConcurrentLinkedQueue<>();
 
     /** One round of a client. */
     private interface Step {
-        Outcome run(GatewayClient http, String client, long number);
+        Outcome run(FailoverHttpClient http, String client, long number);
     }
 
     HttpLoad(RecordedTopic topic, RecordedTopic table, Clients clients, long periodNs) {
@@ -57,7 +57,7 @@ final class HttpLoad {
         start("update-2", updates, this::update);
     }
 
-    private void start(String client, History history, Step step) {
+    private void start(String client, ClientHistory history, Step step) {
         history.addAtomicClient(client);
         clients.start(
                 client,
@@ -78,7 +78,7 @@ final class HttpLoad {
     }
 
     /** Every fifth request repeats an earlier one, whose key may since have moved. */
-    private Outcome postOnce(GatewayClient http, String client, long round) {
+    private Outcome postOnce(FailoverHttpClient http, String client, long round) {
         long number = round % 5 == 4 ? round / 10 * 5 : round;
         String value = client + ":" + number;
         appends.begin(client, number);
@@ -101,7 +101,7 @@ final class HttpLoad {
      * Writes the same value to every partition. The request has no idempotency key, so it is not
      * retried.
      */
-    private Outcome postTransaction(GatewayClient http, String client, long number) {
+    private Outcome postTransaction(FailoverHttpClient http, String client, long number) {
         String body =
                 IntStream.range(0, AtomicChecker.PARTITIONS)
                         .mapToObj(partition ->
@@ -121,7 +121,7 @@ final class HttpLoad {
     /**
      * Reads a key and replaces that record. The key depends on the time, so that clients collide.
      */
-    private Outcome update(GatewayClient http, String client, long number) {
+    private Outcome update(FailoverHttpClient http, String client, long number) {
         long startNs = System.nanoTime();
         String key = "k" + Math.floorMod(startNs / (4 * periodNs), KEYS);
         String path = "/topics/%s/table/%s".formatted(table, key);

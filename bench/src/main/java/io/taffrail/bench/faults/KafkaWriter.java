@@ -1,6 +1,6 @@
 package io.taffrail.bench.faults;
 
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,13 +28,13 @@ final class KafkaWriter {
     private final String topic;
     private final IntSupplier partitions;
     private final boolean isIdempotent;
-    private final History history;
+    private final ClientHistory history;
     private final KafkaProducer<String, String> producer;
     private final Semaphore acknowledgements = new Semaphore(0);
 
     /**
      * @param partitions the number of partitions that it writes to round-robin, starting at
-     * partition 0
+     *     partition 0
      */
     KafkaWriter(String name, RecordedTopic topic, IntSupplier partitions, boolean isIdempotent) {
         this.name = name;
@@ -101,13 +101,14 @@ final class KafkaWriter {
         try {
             producer.send(
                     record,
-                    (metadata, failure) -> onAnswer(number, partition, startNs, metadata, failure));
+                    (metadata, failure) ->
+                            onResponse(number, partition, startNs, metadata, failure));
         } catch (RuntimeException e) {
-            onAnswer(number, partition, startNs, null, e);
+            onResponse(number, partition, startNs, null, e);
         }
     }
 
-    private void onAnswer(
+    private void onResponse(
             long number,
             int partition,
             long startNs,
@@ -119,7 +120,7 @@ final class KafkaWriter {
             outcome = failure instanceof RetriableException ? Outcome.UNKNOWN : Outcome.FAILED;
         }
         history.add(
-                new Operation(
+                new WriteOperation(
                         name,
                         number,
                         partition,

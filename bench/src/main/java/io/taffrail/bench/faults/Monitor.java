@@ -47,13 +47,13 @@ final class Monitor {
         return List.copyOf(alerts);
     }
 
-    static long lag(GatewayClient http, String group) {
+    static long lag(FailoverHttpClient http, String group) {
         return sum(
                 http.get("/v3/clusters/local/consumer-groups/" + group + "/lags")
                         .findValues("lag"));
     }
 
-    static long unfinishedJobs(GatewayClient http, String topic, String group) {
+    static long unfinishedJobs(FailoverHttpClient http, String topic, String group) {
         JsonNode queue = http.get("/topics/%s/queues/%s".formatted(topic, group));
         return sum(UNFINISHED.stream().map(queue::path).toList());
     }

@@ -35,9 +35,9 @@ final class Namespaces implements AutoCloseable {
     Namespaces(Path hosts) throws IOException, InterruptedException {
         this.hosts = hosts;
         close();
-        Shell.run("ip", "link", "add", BRIDGE, "type", "bridge");
-        Shell.run("ip", "addr", "add", OUTSIDE + "/24", "dev", BRIDGE);
-        Shell.run("ip", "link", "set", BRIDGE, "up");
+        ExternalCommand.run("ip", "link", "add", BRIDGE, "type", "bridge");
+        ExternalCommand.run("ip", "addr", "add", OUTSIDE + "/24", "dev", BRIDGE);
+        ExternalCommand.run("ip", "link", "set", BRIDGE, "up");
     }
 
     /** Creates the node's namespace, and returns the prefix that runs a command in it. */
@@ -51,10 +51,10 @@ final class Namespaces implements AutoCloseable {
         addresses.put(node, address);
         String name = namespace(node);
         String outer = "tf-v" + number;
-        Shell.run("ip", "netns", "add", name);
-        Shell.run(
+        ExternalCommand.run("ip", "netns", "add", name);
+        ExternalCommand.run(
                 "ip", "link", "add", outer, "type", "veth", "peer", "name", "eth0", "netns", name);
-        Shell.run("ip", "link", "set", outer, "master", BRIDGE, "up");
+        ExternalCommand.run("ip", "link", "set", outer, "master", BRIDGE, "up");
         in(node, "ip", "addr", "add", address + "/24", "dev", "eth0");
         in(node, "ip", "link", "set", "eth0", "up");
         in(node, "ip", "link", "set", "lo", "up");
@@ -74,7 +74,7 @@ final class Namespaces implements AutoCloseable {
 
     /** Gives an unplugged, stopped node a new namespace and address under the same name. */
     void replace(String node) throws IOException, InterruptedException {
-        Shell.run("ip", "netns", "del", namespace(node));
+        ExternalCommand.run("ip", "netns", "del", namespace(node));
         add(node);
     }
 
@@ -111,7 +111,7 @@ final class Namespaces implements AutoCloseable {
         String[] all = new String[command.length + 4];
         System.arraycopy(new String[] {"ip", "netns", "exec", namespace(node)}, 0, all, 0, 4);
         System.arraycopy(command, 0, all, 4, command.length);
-        Shell.run(all);
+        ExternalCommand.run(all);
     }
 
     /** The address at which nodes reach the clients. */
@@ -151,17 +151,17 @@ final class Namespaces implements AutoCloseable {
     }
 
     /** Drops all packets from {@code from} to {@code to}. */
-    void cut(String from, String to) throws IOException, InterruptedException {
+    void drop(String from, String to) throws IOException, InterruptedException {
         in(to, "nft", "add rule inet faults in ip saddr " + address(from) + " drop");
     }
 
     /** Drops all inbound packets of the node. */
-    void cutInbound(String node) throws IOException, InterruptedException {
+    void dropInbound(String node) throws IOException, InterruptedException {
         in(node, "nft", "add rule inet faults in iif eth0 drop");
     }
 
     /** Drops all outbound packets of the node, including those to clients. */
-    void cutOutbound(String node) throws IOException, InterruptedException {
+    void dropOutbound(String node) throws IOException, InterruptedException {
         in(
                 node,
                 "nft",
@@ -170,7 +170,7 @@ final class Namespaces implements AutoCloseable {
     }
 
     /** Drops the given percentage of the node's inbound packets. */
-    void lose(String node, int percent) throws IOException, InterruptedException {
+    void dropRandomly(String node, int percent) throws IOException, InterruptedException {
         in(
                 node,
                 "nft",
@@ -188,20 +188,20 @@ final class Namespaces implements AutoCloseable {
         try {
             // Deleting a namespace removes its links asynchronously, and the next run needs their
             // names.
-            for (String line : Shell.run("ip", "-o", "link").split("\n")) {
+            for (String line : ExternalCommand.run("ip", "-o", "link").split("\n")) {
                 Matcher link = LINK.matcher(line);
                 if (link.find()) {
-                    Shell.run("ip", "link", "del", link.group(1));
+                    ExternalCommand.run("ip", "link", "del", link.group(1));
                 }
             }
-            for (String line : Shell.run("ip", "netns", "list").split("\n")) {
+            for (String line : ExternalCommand.run("ip", "netns", "list").split("\n")) {
                 String name = line.split(" ", 2)[0];
                 if (name.matches("tf-(controller|broker|gateway)-\\d+")) {
-                    Shell.run("ip", "netns", "del", name);
+                    ExternalCommand.run("ip", "netns", "del", name);
                 }
             }
-            if (Shell.run("ip", "-o", "link").contains(BRIDGE + ":")) {
-                Shell.run("ip", "link", "del", BRIDGE);
+            if (ExternalCommand.run("ip", "-o", "link").contains(BRIDGE + ":")) {
+                ExternalCommand.run("ip", "link", "del", BRIDGE);
             }
         } catch (IOException | InterruptedException e) {
             System.err.println("namespaces may be left over: " + e.getMessage());

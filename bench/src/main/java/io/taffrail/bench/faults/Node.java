@@ -29,7 +29,7 @@ final class Node {
     private static final Pattern APPLIED = Pattern.compile("\"appliedIndex\":(\\d+)");
 
     private final Path home;
-    private final Path folder;
+    private final Path directory;
     private final List<String> prefix = new ArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
     // A process has no command line while it executes another program (setsid, bash, java). A
@@ -39,13 +39,13 @@ final class Node {
     private boolean shouldRun;
     private boolean hasExitedUnrequested;
 
-    Node(Path home, Path folder) {
+    Node(Path home, Path directory) {
         this.home = home;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     String name() {
-        return requireNonNull(folder.getFileName()).toString();
+        return requireNonNull(directory.getFileName()).toString();
     }
 
     /** The launcher's subcommand: controller, broker or gateway. */
@@ -58,11 +58,11 @@ final class Node {
     }
 
     Path data() {
-        return folder.resolve("data");
+        return directory.resolve("data");
     }
 
     Path settingsFile() {
-        return folder.resolve("node.properties");
+        return directory.resolve("node.properties");
     }
 
     /** Sets a prefix for the node's command line, such as {@code ip netns exec}. */
@@ -99,15 +99,16 @@ final class Node {
                         settingsFile().toString()));
         var builder =
                 new ProcessBuilder(command)
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectInput(new java.io.File("/dev/null"))
                         .redirectErrorStream(true)
                         .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
+                                ProcessBuilder.Redirect.appendTo(
+                                        directory.resolve("log").toFile()));
         builder.environment().putAll(variables);
         Process process = builder.start();
         started = process.toHandle();
-        Files.writeString(folder.resolve("pid"), Long.toString(process.pid()));
+        Files.writeString(directory.resolve("pid"), Long.toString(process.pid()));
     }
 
     private void expectRunning(boolean isExpected) {
@@ -134,7 +135,7 @@ final class Node {
             return Optional.of(started);
         }
         try {
-            long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+            long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
             Optional<ProcessHandle> found =
                     ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isOurs);
             found.ifPresent(handle -> started = handle);
@@ -155,6 +156,7 @@ final class Node {
 
     /**
      * Signals the whole process group, which freezes or stops the node as its machine would.
+     *
      * @param name the signal, such as KILL; nothing is sent if the node is not running
      */
     void signal(String name) throws IOException, InterruptedException {
@@ -163,7 +165,7 @@ final class Node {
         }
         Optional<ProcessHandle> handle = handle();
         if (handle.isPresent()) {
-            Shell.run("kill", "-" + name, "--", "-" + handle.get().pid());
+            ExternalCommand.run("kill", "-" + name, "--", "-" + handle.get().pid());
         }
     }
 
@@ -172,7 +174,7 @@ final class Node {
         expectRunning(false);
         Optional<ProcessHandle> handle = handle();
         if (handle.isPresent()) {
-            Shell.run("kill", "-STOP", Long.toString(handle.get().pid()));
+            ExternalCommand.run("kill", "-STOP", Long.toString(handle.get().pid()));
         }
     }
 

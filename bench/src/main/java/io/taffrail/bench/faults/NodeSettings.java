@@ -61,7 +61,7 @@ final class NodeSettings {
     static Path createKeyStore(Path directory) throws IOException, InterruptedException {
         Path file = Files.createDirectories(directory).resolve("nodes.p12");
         Files.deleteIfExists(file);
-        Shell.run(
+        ExternalCommand.run(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair",
                 "-keyalg",

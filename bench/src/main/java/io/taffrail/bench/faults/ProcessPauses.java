@@ -16,20 +16,20 @@ final class ProcessPauses {
 
     static List<Fault> all() {
         List<Fault> all = new ArrayList<>();
-        for (Role role : Role.values()) {
+        for (FaultTarget role : FaultTarget.values()) {
             all.add(
                     Fault.of(
-                            "stop-" + role.word(),
-                            role.word() + ", SIGSTOP to its process alone",
+                            "stop-" + role.label(),
+                            role.label() + ", SIGSTOP to its process alone",
                             context -> context.stopProcess(role.in(context))));
         }
         for (int seconds : LENGTHS_S) {
-            for (Role role : Role.values()) {
+            for (FaultTarget role : FaultTarget.values()) {
                 all.add(
                         Fault.of(
                                 "pause-" + seconds,
                                 role,
-                                context -> context.hold(role.in(context), seconds)));
+                                context -> context.pause(role.in(context), seconds)));
             }
         }
         all.add(
@@ -43,8 +43,8 @@ final class ProcessPauses {
     private static void pauseCoordinators(FaultContext context)
             throws IOException, InterruptedException {
         for (Node gateway : context.cluster().nodes("gateway")) {
-            context.hold(gateway, 5);
-            context.cluster().awaitWhole();
+            context.pause(gateway, 5);
+            context.cluster().awaitHealthy();
         }
     }
 }

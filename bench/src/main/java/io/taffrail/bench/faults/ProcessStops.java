@@ -11,7 +11,7 @@ final class ProcessStops {
 
     static List<Fault> all() {
         List<Fault> all = new ArrayList<>();
-        for (Role role : Role.values()) {
+        for (FaultTarget role : FaultTarget.values()) {
             all.add(
                     Fault.of(
                             "kill",
@@ -25,7 +25,7 @@ final class ProcessStops {
                             "restart",
                             role,
                             context -> {
-                                context.stopInOrder(role.in(context));
+                                context.stopGracefully(role.in(context));
                                 context.load().checkWritable();
                             }));
         }

@@ -31,7 +31,7 @@ record QueueWorkers(RecordedTopic topic) {
         return "/topics/%s/queues/%s".formatted(topic.name(), group());
     }
 
-    void create(GatewayClient http) {
+    void create(FailoverHttpClient http) {
         http.require("PUT", path(), Map.of());
     }
 
@@ -58,7 +58,7 @@ record QueueWorkers(RecordedTopic topic) {
                     http.sendUntilKnown(
                             "POST",
                             path() + "/ack",
-                            GatewayClient.json(Map.of("receipts", receipts)),
+                            FailoverHttpClient.json(Map.of("receipts", receipts)),
                             "Content-Type",
                             "application/json");
                 }

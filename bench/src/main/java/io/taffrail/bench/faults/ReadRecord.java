@@ -5,6 +5,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * One record as a reader received it.
+ *
  * @param key empty if the record has none
  * @param value without its padding
  * @param atNs the {@link System#nanoTime} of the read

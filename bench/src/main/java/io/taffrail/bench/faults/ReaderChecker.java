@@ -1,9 +1,9 @@
 package io.taffrail.bench.faults;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.History.Purge;
-import io.taffrail.bench.faults.History.Reader;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.ClientHistory.Purge;
+import io.taffrail.bench.faults.ClientHistory.Reader;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  */
 final class ReaderChecker {
 
-    private final History history;
+    private final ClientHistory history;
     private final Reader reader;
     private final List<ReadRecord> received;
     private final NavigableMap<Long, ReadRecord> log = new TreeMap<>();
     private final CheckResult result;
 
     private ReaderChecker(
-            History history,
+            ClientHistory history,
             Reader reader,
             List<ReadRecord> received,
             List<ReadRecord> log,
@@ -41,7 +41,7 @@ final class ReaderChecker {
         log.forEach(each -> this.log.put(each.offset(), each));
     }
 
-    static void check(History history, Predicate<Reader> selected, CheckResult result) {
+    static void check(ClientHistory history, Predicate<Reader> selected, CheckResult result) {
         Map<String, List<ReadRecord>> byReader = history.byReader();
         Set<Integer> partitions = new TreeSet<>();
         byReader.values()
@@ -49,12 +49,13 @@ final class ReaderChecker {
         Set<String> aborted =
                 history.operations().stream()
                         .filter(each -> each.outcome() == Outcome.ABORTED)
-                        .map(Operation::value)
+                        .map(WriteOperation::value)
                         .collect(Collectors.toSet());
         for (Reader reader : history.readers().stream().filter(selected).toList()) {
-            boolean isCommitted = reader.delivery() != Delivery.UNCOMMITTED;
+            boolean isCommitted = reader.delivery() != DeliveryGuarantee.UNCOMMITTED;
             List<ReadRecord> log =
-                    byReader.getOrDefault(isCommitted ? History.FINAL : History.STORED, List.of());
+                    byReader.getOrDefault(
+                            isCommitted ? ClientHistory.FINAL : ClientHistory.STORED, List.of());
             List<ReadRecord> received = byReader.getOrDefault(reader.name(), List.of());
             for (int partition : partitions) {
                 var checker =
@@ -125,7 +126,8 @@ final class ReaderChecker {
     /** Returns those records skipped during the period that the reader was required to receive. */
     private List<ReadRecord> required(Collection<ReadRecord> missed, Interval period) {
         if (missed.isEmpty()
-                || (reader.delivery() == Delivery.AUTO_COMMIT && wasDisconnected(period))) {
+                || (reader.delivery() == DeliveryGuarantee.AUTO_COMMIT
+                        && wasDisconnected(period))) {
             return List.of();
         }
         return missed.stream()

@@ -1,6 +1,6 @@
 package io.taffrail.bench.faults;
 
-import io.taffrail.bench.faults.History.Reader;
+import io.taffrail.bench.faults.ClientHistory.Reader;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ final class Readers implements AutoCloseable {
 
     private final RecordedTopic topic;
     private final Set<Feature> features;
-    private final GatewayClient http;
+    private final FailoverHttpClient http;
     private final Monitor monitor = new Monitor();
     private final Clients clients = new Clients();
 
@@ -40,12 +40,12 @@ final class Readers implements AutoCloseable {
     /** Must precede the first write, because one group starts at the end of the log. */
     void start(URI webhookUrl) throws IOException {
         clients.start(
-                expect(KafkaReader.NAME, Delivery.UNCOMMITTED, false),
+                expect(KafkaReader.NAME, DeliveryGuarantee.UNCOMMITTED, false),
                 new KafkaReader(topic, clients)::follow);
         follow(topic, SseReader.NAME, 0, "earliest");
         if (features.contains(Feature.WEBSOCKET)) {
             subscribe(
-                    expect("websocket", Delivery.EXACTLY_ONCE, false),
+                    expect("websocket", DeliveryGuarantee.EXACTLY_ONCE, false),
                     Map.of("from", "earliest"),
                     () -> {},
                     1);
@@ -57,18 +57,18 @@ final class Readers implements AutoCloseable {
             var workers = new QueueWorkers(topic);
             workers.create(http);
             queues.add(workers.group());
-            expect(QueueWorkers.NAME, Delivery.ANY_ORDER, false);
+            expect(QueueWorkers.NAME, DeliveryGuarantee.ANY_ORDER, false);
             clients.start("http-worker", () -> workers.workOverHttp(clients));
             clients.start("kafka-worker", () -> workers.workOverKafka(clients));
         }
         if (features.contains(Feature.WEBHOOK)) {
-            expect(WebhookReceiver.NAME, Delivery.KEY_ORDER, false);
+            expect(WebhookReceiver.NAME, DeliveryGuarantee.KEY_ORDER, false);
             webhook = new WebhookReceiver(topic, webhookUrl, http);
             queues.add(webhook.group());
         }
         if (features.contains(Feature.ALERT)) {
             clients.start("alerts", () -> monitor.followAlerts(topic.endpoints(), clients));
-            String group = expectGroup(stalledGroup(), Delivery.AT_LEAST_ONCE, false);
+            String group = expectGroup(stalledGroup(), DeliveryGuarantee.AT_LEAST_ONCE, false);
             consume(group, "classic", () -> !RecoveryChecker.hasLagAlert(monitor.alerts(), group));
         }
         if (features.contains(Feature.GROUP)) {
@@ -82,9 +82,9 @@ final class Readers implements AutoCloseable {
 
     private void startSlowReaders() {
         Runnable delay = () -> Clients.sleep(isDraining ? 0 : SLOW_RECORD_NS);
-        String name = expect("slow-sse", Delivery.EXACTLY_ONCE, true);
+        String name = expect("slow-sse", DeliveryGuarantee.EXACTLY_ONCE, true);
         clients.start(name, () -> new SseReader(name, topic, clients, delay).run(1, "earliest"));
-        String group = expectGroup(topic.name() + "-slow", Delivery.AUTO_COMMIT, true);
+        String group = expectGroup(topic.name() + "-slow", DeliveryGuarantee.AUTO_COMMIT, true);
         subscribe(
                 group,
                 Map.of("group", group, "from", "earliest", "batch", Map.of("max", 1)),
@@ -93,24 +93,25 @@ final class Readers implements AutoCloseable {
     }
 
     private void startGroups() {
-        String shared = expectGroup(topic.name() + "-shared", Delivery.AT_LEAST_ONCE, false);
+        String shared =
+                expectGroup(topic.name() + "-shared", DeliveryGuarantee.AT_LEAST_ONCE, false);
         consume(shared, "consumer", () -> false);
         subscribe(
                 shared, Map.of("group", shared, "ack", "manual", "from", "earliest"), () -> {}, 0);
 
-        String sole = expectGroup(topic.name() + "-sole", Delivery.AT_LEAST_ONCE, false);
+        String sole = expectGroup(topic.name() + "-sole", DeliveryGuarantee.AT_LEAST_ONCE, false);
         var member =
                 new SocketReader(sole, topic, Map.of("group", sole, "ack", "manual"), () -> {});
         soleMember.start(sole, () -> member.run(soleMember, 1));
         FaultCluster.await("the first assignment of " + sole, member::hasAssignment);
     }
 
-    private String expect(String name, Delivery delivery, boolean isSlow) {
+    private String expect(String name, DeliveryGuarantee delivery, boolean isSlow) {
         topic.history().add(new Reader(name, delivery, isSlow, System.nanoTime()));
         return name;
     }
 
-    private String expectGroup(String group, Delivery delivery, boolean isSlow) {
+    private String expectGroup(String group, DeliveryGuarantee delivery, boolean isSlow) {
         groups.add(group);
         return expect(group, delivery, isSlow);
     }
@@ -134,7 +135,8 @@ final class Readers implements AutoCloseable {
 
     /** Starts an SSE reader. */
     void follow(RecordedTopic source, String name, int gateway, String from) {
-        source.history().add(new Reader(name, Delivery.EXACTLY_ONCE, false, System.nanoTime()));
+        source.history()
+                .add(new Reader(name, DeliveryGuarantee.EXACTLY_ONCE, false, System.nanoTime()));
         clients.start(
                 name, () -> new SseReader(name, source, clients, () -> {}).run(gateway, from));
     }

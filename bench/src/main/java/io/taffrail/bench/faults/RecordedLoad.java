@@ -1,8 +1,8 @@
 package io.taffrail.bench.faults;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.History.Reader;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.ClientHistory.Reader;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -192,6 +192,7 @@ final class RecordedLoad implements AutoCloseable {
     /**
      * Waits until the selected readers have received the existing records. The final check reports
      * readers that never do.
+     *
      * @return the end offsets of those records
      */
     Map<TopicPartition, Long> awaitReaders(Predicate<Reader> selected) {
@@ -256,14 +257,14 @@ final class RecordedLoad implements AutoCloseable {
         }
         // Before the readers stop, because a disconnect would excuse missing records.
         for (RecordedTopic each : topics) {
-            result.addAll(Checker.judge(each.history()));
+            result.addAll(Checker.check(each.history()));
             RecoveryChecker.checkConnections(each.history().disconnects(), outages, result);
         }
         TableChecker.check(table.history(), http.lookups(), result);
         readers.stop();
     }
 
-    private List<Operation> operations() {
+    private List<WriteOperation> operations() {
         return Stream.of(topic, table)
                 .flatMap(each -> each.history().operations().stream())
                 .toList();
@@ -275,10 +276,10 @@ final class RecordedLoad implements AutoCloseable {
                 operations().stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        Operation::client,
+                                        WriteOperation::client,
                                         TreeMap::new,
                                         Collectors.groupingBy(
-                                                Operation::outcome, Collectors.counting())));
+                                                WriteOperation::outcome, Collectors.counting())));
         Map<String, Integer> read = new TreeMap<>();
         topic.history().byReader().forEach((reader, records) -> read.put(reader, records.size()));
         return "written %s, read %s".formatted(written, read);

@@ -2,7 +2,7 @@ package io.taffrail.bench.faults;
 
 import static java.util.Objects.requireNonNull;
 
-import io.taffrail.bench.faults.History.Purge;
+import io.taffrail.bench.faults.ClientHistory.Purge;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class RecordedTopic {
 
     private final FaultCluster cluster;
     private final String name;
-    private final History history = new History();
+    private final ClientHistory history = new ClientHistory();
     private volatile int partitions;
 
     private RecordedTopic(FaultCluster cluster, String name, int partitions) {
@@ -40,7 +40,7 @@ final class RecordedTopic {
         return name;
     }
 
-    History history() {
+    ClientHistory history() {
         return history;
     }
 
@@ -79,8 +79,9 @@ final class RecordedTopic {
      */
     Map<TopicPartition, Long> readLog() {
         Map<TopicPartition, Long> ends = endOffsets();
-        history.replaceLog(History.FINAL, read(History.FINAL, "read_committed", ends));
-        history.replaceLog(History.STORED, read(History.STORED, "read_uncommitted", ends));
+        history.replaceLog(ClientHistory.FINAL, read(ClientHistory.FINAL, "read_committed", ends));
+        history.replaceLog(
+                ClientHistory.STORED, read(ClientHistory.STORED, "read_uncommitted", ends));
         return ends;
     }
 
@@ -90,7 +91,10 @@ final class RecordedTopic {
     void checkReadable(CheckResult result) {
         long startNs = System.nanoTime();
         Checker.checkReadable(
-                history, startNs, read(History.STORED, "read_uncommitted", endOffsets()), result);
+                history,
+                startNs,
+                read(ClientHistory.STORED, "read_uncommitted", endOffsets()),
+                result);
     }
 
     boolean hasDeletedRecords() {

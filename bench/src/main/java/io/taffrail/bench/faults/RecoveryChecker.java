@@ -1,8 +1,8 @@
 package io.taffrail.bench.faults;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.History.Disconnect;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.ClientHistory.Disconnect;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,10 +30,15 @@ final class RecoveryChecker {
 
     /** Each writer must have started and completed {@link #WRITES_MIN} writes within the period. */
     static void checkWritable(
-            List<String> writers, List<Operation> operations, Interval period, CheckResult result) {
+            List<String> writers,
+            List<WriteOperation> operations,
+            Interval period,
+            CheckResult result) {
         Map<String, Long> counts =
                 acknowledged(operations, period)
-                        .collect(Collectors.groupingBy(Operation::client, Collectors.counting()));
+                        .collect(
+                                Collectors.groupingBy(
+                                        WriteOperation::client, Collectors.counting()));
         for (String writer : writers) {
             long count = counts.getOrDefault(writer, 0L);
             if (count < WRITES_MIN) {
@@ -59,11 +64,11 @@ final class RecoveryChecker {
      */
     static String checkRate(
             String writer,
-            List<Operation> operations,
+            List<WriteOperation> operations,
             Interval before,
             Interval during,
             CheckResult result) {
-        List<Operation> own =
+        List<WriteOperation> own =
                 operations.stream().filter(each -> each.client().equals(writer)).toList();
         long expected = acknowledged(own, before).count();
         long actual = acknowledged(own, during).count();
@@ -77,7 +82,8 @@ final class RecoveryChecker {
     }
 
     /** No write may succeed during a period in which its topic has too few replicas. */
-    static void checkRejected(List<Operation> operations, Interval period, CheckResult result) {
+    static void checkRejected(
+            List<WriteOperation> operations, Interval period, CheckResult result) {
         acknowledged(operations, period)
                 .forEach(each ->
                         result.add(
@@ -86,7 +92,8 @@ final class RecoveryChecker {
                                 each.endNs()));
     }
 
-    private static Stream<Operation> acknowledged(List<Operation> operations, Interval period) {
+    private static Stream<WriteOperation> acknowledged(
+            List<WriteOperation> operations, Interval period) {
         return operations.stream()
                 .filter(each ->
                         each.outcome() == Outcome.OK

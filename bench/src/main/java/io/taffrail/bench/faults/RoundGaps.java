@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** The longest gaps of one round. A gap that is still open ends with the round. */
 record RoundGaps(List<Gap> writers, List<Gap> readers) {
 
-    static RoundGaps of(History history, Round round) {
+    static RoundGaps of(ClientHistory history, Round round) {
         Map<String, List<ReadRecord>> readers = history.byReader();
         readers.keySet().retainAll(Set.of(KafkaReader.NAME, SseReader.NAME));
         // Ignore added partitions, which have no records before they exist.

@@ -67,8 +67,8 @@ final class SlowClients {
     private static void inject(FaultContext context) throws IOException, InterruptedException {
         RecordedLoad load = context.load();
         RecordedTopic topic = load.createTopic("slow", 1, Map.of());
-        Topics topics = context.cluster().topics();
-        topics.giveLead(topic.name(), 0, context.leader());
+        FaultTopicAdmin topics = context.cluster().topics();
+        topics.makeLeader(topic.name(), 0, context.leader());
         var leader = topics.awaitLeaders(topic.name()).getFirst().leader();
         var slow = new SlowClients(topic.endpoints(), leader.host(), leader.port());
         try {
@@ -80,7 +80,7 @@ final class SlowClients {
                 slow.start(socket -> send(socket, produce));
                 slow.start(socket -> read(socket, fetch));
             }
-            context.rest(SLOW_S);
+            context.sleep(SLOW_S);
             checkFastWrite(topic, load.result());
             load.checkWritable();
         } finally {

@@ -1,6 +1,6 @@
 package io.taffrail.bench.faults;
 
-import io.taffrail.bench.faults.History.Disconnect;
+import io.taffrail.bench.faults.ClientHistory.Disconnect;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -95,7 +95,7 @@ final class SocketReader {
 
         void serve(WebSocket socket, Clients clients) {
             try {
-                socket.sendText(GatewayClient.json(subscribeFrame()), true).join();
+                socket.sendText(FailoverHttpClient.json(subscribeFrame()), true).join();
                 while (!isEnded
                         && clients.isActive()
                         && System.nanoTime() - receivedNs < SILENCE_NS) {
@@ -103,7 +103,7 @@ final class SocketReader {
                     List<Object> offsets = takeUnacknowledged();
                     if (!offsets.isEmpty() && "manual".equals(options.get("ack"))) {
                         socket.sendText(
-                                        GatewayClient.json(
+                                        FailoverHttpClient.json(
                                                 Map.of(
                                                         "type",
                                                         "ack",
@@ -177,7 +177,7 @@ final class SocketReader {
             receivedNs = System.nanoTime();
             text.append(part);
             if (isLast) {
-                JsonNode frame = GatewayClient.parse(text.toString());
+                JsonNode frame = FailoverHttpClient.parse(text.toString());
                 text.setLength(0);
                 onFrame(frame);
                 frame.path("records").forEach(_ -> process.run());

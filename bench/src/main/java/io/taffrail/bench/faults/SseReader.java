@@ -1,6 +1,6 @@
 package io.taffrail.bench.faults;
 
-import io.taffrail.bench.faults.History.Disconnect;
+import io.taffrail.bench.faults.ClientHistory.Disconnect;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -101,7 +101,7 @@ final class SseReader {
                 }
                 onEvent(
                         event.getOrDefault("event", ""),
-                        GatewayClient.parse(event.getOrDefault("data", "{}")));
+                        FailoverHttpClient.parse(event.getOrDefault("data", "{}")));
                 event.clear();
             }
         }

@@ -1,7 +1,7 @@
 package io.taffrail.bench.faults;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +18,7 @@ final class TableChecker {
 
     /**
      * A read, and the conditional write that followed it.
+     *
      * @param offset the offset of the record that was read, or -1 if there was none
      * @param update the value of the write
      */
@@ -25,13 +26,13 @@ final class TableChecker {
 
     private TableChecker() {}
 
-    static void check(History history, List<Lookup> lookups, CheckResult result) {
+    static void check(ClientHistory history, List<Lookup> lookups, CheckResult result) {
         Map<String, Lookup> byUpdate = new HashMap<>();
         lookups.forEach(each -> byUpdate.put(each.update(), each));
         checkUpdates(history.log(), byUpdate, result);
 
         Map<String, NavigableMap<Long, Long>> acknowledgedNs = new HashMap<>();
-        for (Operation each : history.operations()) {
+        for (WriteOperation each : history.operations()) {
             Lookup lookup = byUpdate.get(each.value());
             if (lookup != null && each.outcome() == Outcome.OK) {
                 acknowledgedNs

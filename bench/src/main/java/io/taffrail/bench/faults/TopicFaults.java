@@ -1,8 +1,8 @@
 package io.taffrail.bench.faults;
 
+import io.taffrail.bench.faults.FailoverHttpClient.Response;
 import io.taffrail.bench.faults.Fault.Trait;
-import io.taffrail.bench.faults.GatewayClient.Response;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ final class TopicFaults {
                                 context -> degrade(context, true)),
                         Fault.of("join", "a new broker, followed by a rebalance", TopicFaults::join)
                                 .with(Trait.ADDS_BROKER)
-                                .onceInALoad())
+                                .oncePerLoad())
                 .map(each -> each.with(Trait.SPARES_GATEWAYS))
                 .toList();
     }
@@ -65,7 +65,7 @@ final class TopicFaults {
             throws IOException, InterruptedException {
         RecordedLoad load = context.load();
         load.readers().soleMember().pause();
-        context.rest(1);
+        context.sleep(1);
         load.topic().addPartition();
         load.fill(1, 0);
         load.readers().soleMember().resume();
@@ -97,7 +97,7 @@ final class TopicFaults {
         }
         for (int i = 0; i < times; i++) {
             try (WorkerFleet _ = new QueueWorkers(load.topic()).startFleet(workers)) {
-                context.rest(1);
+                context.sleep(1);
                 // The workers are stopped while jobs are in flight.
                 load.fill(workers, 0);
             }
@@ -112,11 +112,11 @@ final class TopicFaults {
             return;
         }
         load.writers().pause();
-        context.rest(1);
+        context.sleep(1);
         load.awaitReaders(reader -> reader.name().equals(QueueWorkers.NAME));
         new QueueWorkers(load.topic()).abandonPolls(workers);
         load.fill(1, JOB_BYTES);
-        context.rest(1);
+        context.sleep(1);
         load.writers().resume();
     }
 
@@ -126,7 +126,7 @@ final class TopicFaults {
     private static void degrade(FaultContext context, boolean isKeyed)
             throws IOException, InterruptedException {
         RecordedLoad load = context.load();
-        Topics topics = context.cluster().topics();
+        FaultTopicAdmin topics = context.cluster().topics();
         RecordedTopic degraded =
                 load.createTopic("degraded", 1, Map.of("min.insync.replicas", "3"));
         Node replica =
@@ -137,7 +137,7 @@ final class TopicFaults {
                                                         topics.awaitLeaders(degraded.name())
                                                                 .getFirst()
                                                                 .replicas(),
-                                                        context.chance())
+                                                        context.random())
                                                 .id());
         var writers = new Clients();
         try {
@@ -145,12 +145,12 @@ final class TopicFaults {
                 String name = "degraded-" + i;
                 writers.start(name, () -> post(degraded, name, isKeyed, writers));
             }
-            Interval before = rest(context);
+            Interval before = sleep(context);
             // A kill leaves transactions in flight that cannot end.
             context.kill(List.of(replica));
             long startNs = System.nanoTime();
             load.checkWritable();
-            load.checkKeyedRate(before, rest(context));
+            load.checkKeyedRate(before, sleep(context));
             load.checkWritable();
             RecoveryChecker.checkRejected(
                     degraded.history().operations(), Interval.since(startNs), load.result());
@@ -170,9 +170,9 @@ final class TopicFaults {
         degraded.delete();
     }
 
-    private static Interval rest(FaultContext context) {
+    private static Interval sleep(FaultContext context) {
         long startNs = System.nanoTime();
-        context.rest(DEGRADED_S);
+        context.sleep(DEGRADED_S);
         return Interval.since(startNs);
     }
 
@@ -212,6 +212,6 @@ final class TopicFaults {
                     });
         }
         FaultCluster.await(
-                "the rebalance to complete", () -> !cluster.topics().isMoving(_ -> true));
+                "the rebalance to complete", () -> !cluster.topics().isReassigning(_ -> true));
     }
 }

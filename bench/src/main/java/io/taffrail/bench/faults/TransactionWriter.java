@@ -1,6 +1,6 @@
 package io.taffrail.bench.faults;
 
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,7 +73,7 @@ record TransactionWriter(String name, RecordedTopic topic) {
             for (int partition = 0; partition < AtomicChecker.PARTITIONS; partition++) {
                 topic.history()
                         .add(
-                                new Operation(
+                                new WriteOperation(
                                         name,
                                         number,
                                         partition,

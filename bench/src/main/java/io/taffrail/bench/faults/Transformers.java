@@ -34,7 +34,7 @@ final class Transformers implements AutoCloseable {
     private static final int TRANSACTION_TIMEOUT_MS = 300_000;
 
     private final Endpoints endpoints;
-    private final Topics topics;
+    private final FaultTopicAdmin topics;
     private final String input;
     private final List<String> outputs = new ArrayList<>();
     private final Clients source = new Clients();
@@ -43,7 +43,7 @@ final class Transformers implements AutoCloseable {
 
     Transformers(Endpoints endpoints, String prefix) {
         this.endpoints = endpoints;
-        this.topics = new Topics(endpoints).withDefaultTimeouts();
+        this.topics = new FaultTopicAdmin(endpoints).withDefaultTimeouts();
         this.input = prefix + "-input";
     }
 

@@ -17,7 +17,7 @@ final class WebhookReceiver implements AutoCloseable {
     private final RecordedTopic topic;
     private final HttpServer server;
 
-    WebhookReceiver(RecordedTopic topic, URI url, GatewayClient http) throws IOException {
+    WebhookReceiver(RecordedTopic topic, URI url, FailoverHttpClient http) throws IOException {
         this.topic = topic;
         http.require("PUT", path(), Map.of("url", url + "/" + topic.name()));
         this.server =
@@ -30,7 +30,7 @@ final class WebhookReceiver implements AutoCloseable {
                                 new String(
                                         exchange.getRequestBody().readAllBytes(),
                                         StandardCharsets.UTF_8);
-                        topic.history().add(ReadRecord.of(NAME, GatewayClient.parse(body)));
+                        topic.history().add(ReadRecord.of(NAME, FailoverHttpClient.parse(body)));
                         exchange.sendResponseHeaders(204, -1);
                     }
                 });

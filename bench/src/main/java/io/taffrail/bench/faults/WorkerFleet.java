@@ -50,7 +50,7 @@ public final class WorkerFleet implements AutoCloseable {
     /** Returns the receipts. */
     private List<String> work(String delivery) {
         List<String> receipts = new ArrayList<>();
-        for (JsonNode job : GatewayClient.parse(delivery).path("records")) {
+        for (JsonNode job : FailoverHttpClient.parse(delivery).path("records")) {
             process.accept(job);
             receipts.add(job.required("receipt").asString());
         }
@@ -61,7 +61,8 @@ public final class WorkerFleet implements AutoCloseable {
         List<String> receipts = List.of();
         try {
             while (true) {
-                var body = BodyPublishers.ofString(GatewayClient.json(Map.of("ack", receipts)));
+                var body =
+                        BodyPublishers.ofString(FailoverHttpClient.json(Map.of("ack", receipts)));
                 var response =
                         http.send(
                                 HttpRequest.newBuilder(uri).POST(body).build(),
@@ -94,7 +95,8 @@ public final class WorkerFleet implements AutoCloseable {
                 return null;
             }
             return socket.sendText(
-                            GatewayClient.json(Map.of("type", "ack", "receipts", receipts)), true)
+                            FailoverHttpClient.json(Map.of("type", "ack", "receipts", receipts)),
+                            true)
                     .thenRun(() -> socket.request(1));
         }
     }

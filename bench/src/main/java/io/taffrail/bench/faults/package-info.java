@@ -1,8 +1,8 @@
 /**
  * Injects faults into a cluster of real processes under a recorded load, reverts them, and checks
  * the clients' history. The checker is pure. Every client has its own thread and only adds to the
- * {@link io.taffrail.bench.faults.History}. The servers are accessed only through their protocols
- * and processes.
+ * {@link io.taffrail.bench.faults.ClientHistory}. The servers are accessed only through their
+ * protocols and processes.
  */
 @NullMarked
 package io.taffrail.bench.faults;

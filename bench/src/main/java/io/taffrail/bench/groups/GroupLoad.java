@@ -27,21 +27,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures offset commits and coordinator failover, with the same requests for Kafka and Taffrail.
- * <ul> <li>{@code --action commits}: {@code --groups} committers, each with one commit in flight,
- * for {@code --seconds} <li>{@code --action fill}: one commit for each of {@code --groups} groups
- * <li>{@code --action takeover --pid P}: kills that gateway, and fetches the offset of each of
- * {@code --groups} groups </ul>
+ *
+ * <ul>
+ *   <li>{@code --action commits}: {@code --groups} committers, each with one commit in flight, for
+ *       {@code --seconds}
+ *   <li>{@code --action fill}: one commit for each of {@code --groups} groups
+ *   <li>{@code --action takeover --pid P}: kills that gateway, and fetches the offset of each of
+ *       {@code --groups} groups
+ * </ul>
  */
 public final class GroupLoad {
 
-    private static final int UNDER_WAY_MAX = 256;
+    private static final int IN_FLIGHT_MAX = 256;
 
-    private final Coordinators coordinators;
+    private final GroupCoordinatorClient coordinators;
     private final String topic;
     private final int groups;
     private final Uuid topicId;
 
-    private GroupLoad(Coordinators coordinators, LoadOptions options, Uuid topicId) {
+    private GroupLoad(GroupCoordinatorClient coordinators, LoadOptions options, Uuid topicId) {
         this.topicId = topicId;
         this.coordinators = coordinators;
         this.topic = options.text("topic");
@@ -57,7 +61,10 @@ public final class GroupLoad {
                         .toList();
         try (var client = new NodeClient(ClientConfig.named("group-load"))) {
             var load =
-                    new GroupLoad(new Coordinators(client, bootstrap), options, topicId(options));
+                    new GroupLoad(
+                            new GroupCoordinatorClient(client, bootstrap),
+                            options,
+                            topicId(options));
             switch (options.text("action")) {
                 case "commits" -> load.commits(options.count("seconds", 10));
                 case "fill" -> load.each("fill", load::commit);
@@ -102,7 +109,7 @@ public final class GroupLoad {
 
     private void each(String what, Work work) throws InterruptedException {
         long startNs = System.nanoTime();
-        var free = new Semaphore(UNDER_WAY_MAX);
+        var free = new Semaphore(IN_FLIGHT_MAX);
         var failure = new AtomicReference<@Nullable Throwable>();
         for (int group = 0; group < groups; group++) {
             free.acquire();
@@ -112,7 +119,7 @@ public final class GroupLoad {
                         free.release();
                     });
         }
-        free.acquire(UNDER_WAY_MAX);
+        free.acquire(IN_FLIGHT_MAX);
         if (failure.get() != null) {
             throw new IllegalStateException(failure.get());
         }
@@ -129,7 +136,7 @@ public final class GroupLoad {
         long endNs = startNs + seconds * 1_000_000_000L;
         var all = new CompletableFuture<?>[groups];
         for (int group = 0; group < groups; group++) {
-            all[group] = commitOn(group, endNs, count, latencies);
+            all[group] = commitUntil(group, endNs, count, latencies);
         }
         CompletableFuture.allOf(all).get();
         double tookS = (System.nanoTime() - startNs) / 1e9;
@@ -141,7 +148,7 @@ public final class GroupLoad {
                 latencies.getValueAtPercentile(99) / 1e3);
     }
 
-    private CompletableFuture<?> commitOn(
+    private CompletableFuture<?> commitUntil(
             int group, long endNs, AtomicLong count, ConcurrentHistogram latencies) {
         long sentNs = System.nanoTime();
         if (sentNs >= endNs) {
@@ -151,7 +158,7 @@ public final class GroupLoad {
                 .thenComposeAsync(_ -> {
                     latencies.recordValue((System.nanoTime() - sentNs) / 1_000);
                     count.incrementAndGet();
-                    return commitOn(group, endNs, count, latencies);
+                    return commitUntil(group, endNs, count, latencies);
                 });
     }
 
@@ -169,7 +176,7 @@ public final class GroupLoad {
                                                 .setTopicId(topicId)
                                                 .setPartitions(List.of(partition))));
         return coordinators
-                .ask(name(group), request, OffsetCommitResponseData.class, GroupLoad::outcome)
+                .send(name(group), request, OffsetCommitResponseData.class, GroupLoad::outcome)
                 .thenAccept(response -> require(outcome(response)));
     }
 
@@ -182,7 +189,7 @@ public final class GroupLoad {
                                                 .setGroupId(name(group))
                                                 .setTopics(null)));
         return coordinators
-                .ask(
+                .send(
                         name(group),
                         request,
                         OffsetFetchResponseData.class,

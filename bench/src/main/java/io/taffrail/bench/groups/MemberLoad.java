@@ -27,9 +27,9 @@ public final class MemberLoad {
 
     private static final String GROUP = "many-members";
     private static final long GIVE_UP_NS = 120_000_000_000L;
-    private static final long LOOK_NS = 20_000_000;
+    private static final long POLL_NS = 20_000_000;
 
-    private final Coordinators coordinators;
+    private final GroupCoordinatorClient coordinators;
     private final String topic;
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
     private final List<Member> members = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class MemberLoad {
         }
     }
 
-    private MemberLoad(Coordinators coordinators, LoadOptions options) {
+    private MemberLoad(GroupCoordinatorClient coordinators, LoadOptions options) {
         this.coordinators = coordinators;
         this.topic = options.text("topic");
         for (int i = 0; i < options.count("members", 1_000); i++) {
@@ -66,7 +66,7 @@ public final class MemberLoad {
         // Each connection carries the requests of a quarter of the members at once.
         var config = ClientConfig.named("member-load");
         try (var client = new NodeClient(config)) {
-            var load = new MemberLoad(new Coordinators(client, bootstrap), options);
+            var load = new MemberLoad(new GroupCoordinatorClient(client, bootstrap), options);
             load.run(options.count("partitions", 1_000));
             load.timers.shutdownNow();
         }
@@ -74,13 +74,13 @@ public final class MemberLoad {
 
     private void run(int partitions) {
         long startNs = System.nanoTime();
-        members.forEach(member -> beat(member, List.of()));
-        while (!isAtRest(partitions)) {
+        members.forEach(member -> heartbeat(member, List.of()));
+        while (!isStable(partitions)) {
             Throwable failed = failure.get();
             if (failed != null || System.nanoTime() - startNs > GIVE_UP_NS) {
                 throw new IllegalStateException("the group does not come to rest", failed);
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_NS);
         }
         System.out.printf(
                 "members=%d seconds=%.2f heartbeats=%d%n",
@@ -89,7 +89,7 @@ public final class MemberLoad {
                 members.stream().mapToInt(member -> member.heartbeats).sum());
     }
 
-    private boolean isAtRest(int partitions) {
+    private boolean isStable(int partitions) {
         int epoch = members.stream().mapToInt(member -> member.epoch).max().orElse(0);
         int read = 0;
         for (Member member : members) {
@@ -104,7 +104,7 @@ public final class MemberLoad {
     /**
      * @param owned null if unchanged since the last heartbeat
      */
-    private void beat(Member member, @Nullable List<TopicPartitions> owned) {
+    private void heartbeat(Member member, @Nullable List<TopicPartitions> owned) {
         var request =
                 new ConsumerGroupHeartbeatRequestData()
                         .setGroupId(GROUP)
@@ -115,16 +115,16 @@ public final class MemberLoad {
             request.setRebalanceTimeoutMs(60_000).setSubscribedTopicNames(List.of(topic));
         }
         coordinators
-                .ask(
+                .send(
                         GROUP,
                         request,
                         ConsumerGroupHeartbeatResponseData.class,
                         response -> Errors.forCode(response.errorCode()))
-                .thenAccept(response -> take(member, response))
+                .thenAccept(response -> onResponse(member, response))
                 .whenComplete((_, failed) -> failure.compareAndSet(null, failed));
     }
 
-    private void take(Member member, ConsumerGroupHeartbeatResponseData response) {
+    private void onResponse(Member member, ConsumerGroupHeartbeatResponseData response) {
         Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE) {
             throw new IllegalStateException(
@@ -136,7 +136,7 @@ public final class MemberLoad {
         if (assignment == null) {
             member.isSettled = true;
             timers.schedule(
-                    () -> beat(member, null),
+                    () -> heartbeat(member, null),
                     response.heartbeatIntervalMs(),
                     TimeUnit.MILLISECONDS);
             return;
@@ -151,6 +151,6 @@ public final class MemberLoad {
                         .toList();
         member.owned = member.assigned.stream().mapToInt(of -> of.partitions().size()).sum();
         // Revoked partitions are released at once, and reported.
-        beat(member, member.assigned);
+        heartbeat(member, member.assigned);
     }
 }

@@ -41,7 +41,7 @@ public final class CompactionLoad {
     private static final String DIRTY_RATIO = "min.cleanable.dirty.ratio";
     private static final int VALUES_BYTES = 1 << 20;
     private static final long POLL_NS = 100_000_000;
-    private static final long PATIENCE_NS = 1_800_000_000_000L;
+    private static final long TIMEOUT_NS = 1_800_000_000_000L;
 
     private final String bootstrap;
     private final String topic;
@@ -163,7 +163,7 @@ public final class CompactionLoad {
         long beganNs = System.nanoTime();
         while (cleanOffset(clean) < closed) {
             long tookNs = System.nanoTime() - beganNs;
-            if (tookNs > PATIENCE_NS) {
+            if (tookNs > TIMEOUT_NS) {
                 throw new IllegalStateException(
                         "only %d of %d offsets of %s are compacted after %d s"
                                 .formatted(
@@ -178,13 +178,13 @@ public final class CompactionLoad {
     private long cleanOffset(String where) throws Exception {
         Matcher found =
                 where.startsWith("http")
-                        ? Pattern.compile("\"clean_offset\":(\\d+)").matcher(answer(where))
+                        ? Pattern.compile("\"clean_offset\":(\\d+)").matcher(get(where))
                         : Pattern.compile("(?m)^" + Pattern.quote(topic) + " 0 (\\d+)$")
                                 .matcher(Files.readString(Path.of(where)));
         return found.find() ? Long.parseLong(found.group(1)) : -1;
     }
 
-    private static String answer(String url) throws Exception {
+    private static String get(String url) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(
                             HttpRequest.newBuilder(URI.create(url)).build(),

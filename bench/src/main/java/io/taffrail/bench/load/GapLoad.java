@@ -84,13 +84,13 @@ public final class GapLoad {
                 long id = sent++;
                 producer.send(
                         new ProducerRecord<>(partition.topic(), partition.partition(), null, id),
-                        (metadata, failure) -> onAnswer(id, failure == null, startNs));
+                        (metadata, failure) -> onResponse(id, failure == null, startNs));
                 LockSupport.parkNanos(startNs + sent * periodNs - System.nanoTime());
             }
         }
     }
 
-    private void onAnswer(long id, boolean isAcked, long startNs) {
+    private void onResponse(long id, boolean isAcked, long startNs) {
         if (!isAcked) {
             failed.incrementAndGet();
             return;

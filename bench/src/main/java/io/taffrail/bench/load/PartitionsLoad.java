@@ -20,15 +20,18 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * Creates many partitions, and measures how long a cluster takes until all of them reach a given
- * state. Prints {@code what=… partitions=… seconds=…}. <ul> <li>{@code --action create}: all are
- * created, have a leader and have every replica in sync <li>{@code --action insync}: all have a
- * leader and every replica in sync; timed from the start of this process, which may precede the
- * cluster's <li>{@code --action kill --pid P --broker N}: kills that process; all have another
- * leader </ul>
+ * state. Prints {@code what=… partitions=… seconds=…}.
+ *
+ * <ul>
+ *   <li>{@code --action create}: all are created, have a leader and have every replica in sync
+ *   <li>{@code --action insync}: all have a leader and every replica in sync; timed from the start
+ *       of this process, which may precede the cluster's
+ *   <li>{@code --action kill --pid P --broker N}: kills that process; all have another leader
+ * </ul>
  */
 public final class PartitionsLoad {
 
-    private static final long LOOK_NS = 20_000_000;
+    private static final long POLL_NS = 20_000_000;
     private static final long GIVE_UP_NS = 240_000_000_000L;
 
     private final int topics;
@@ -69,10 +72,10 @@ public final class PartitionsLoad {
                 }
                 case "kill" -> {
                     int broker = options.count("broker", 1);
-                    load.await(admin, load::isLed);
+                    load.await(admin, load::hasLeader);
                     startNs = System.nanoTime();
                     kill(options.count("pid", 0));
-                    load.await(admin, each -> load.isLed(each) && !isLedBy(each, broker));
+                    load.await(admin, each -> load.hasLeader(each) && !isLedBy(each, broker));
                 }
                 default ->
                         throw new IllegalArgumentException(
@@ -92,7 +95,7 @@ public final class PartitionsLoad {
                 return;
             } catch (ExecutionException | TimeoutException e) {
                 // The cluster is starting.
-                LockSupport.parkNanos(LOOK_NS);
+                LockSupport.parkNanos(POLL_NS);
             }
         }
         throw new IllegalStateException("no broker answers: is the cluster up?");
@@ -122,7 +125,7 @@ public final class PartitionsLoad {
         return names;
     }
 
-    private boolean isLed(TopicPartitionInfo partition) {
+    private boolean hasLeader(TopicPartitionInfo partition) {
         Node leader = partition.leader();
         return leader != null && !leader.isEmpty();
     }
@@ -133,7 +136,7 @@ public final class PartitionsLoad {
     }
 
     private boolean isInSync(TopicPartitionInfo partition) {
-        return isLed(partition) && partition.isr().size() == replicas;
+        return hasLeader(partition) && partition.isr().size() == replicas;
     }
 
     /** A topic that has reached the state is not queried again, which keeps polling cheap. */
@@ -146,15 +149,16 @@ public final class PartitionsLoad {
                 throw new IllegalStateException("gave up; not as wanted: " + missing);
             }
             String first = missing.getFirst();
-            if (isAllAsWanted(admin, first, wanted)) {
+            if (allPartitionsMatch(admin, first, wanted)) {
                 missing.removeFirst();
             } else {
-                LockSupport.parkNanos(LOOK_NS);
+                LockSupport.parkNanos(POLL_NS);
             }
         }
     }
 
-    private boolean isAllAsWanted(Admin admin, String topic, Predicate<TopicPartitionInfo> wanted)
+    private boolean allPartitionsMatch(
+            Admin admin, String topic, Predicate<TopicPartitionInfo> wanted)
             throws InterruptedException {
         try {
             TopicDescription found =

@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * One stage of request processing. It starts where the previous stage ends, and ends on entry to or
  * exit from a method.
+ *
  * @param method the simple class name and the method name
  */
 record Stage(String name, String method, boolean isUntilLeft) {

@@ -1,6 +1,6 @@
 package io.taffrail.bench.stages;
 
-import io.taffrail.bench.stages.Budget.Call;
+import io.taffrail.bench.stages.StageDurations.Call;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,8 +22,8 @@ public final class StageTimes {
 
     public static void main(String[] arguments) throws IOException {
         List<Call> calls = calls(Path.of(arguments[0]));
-        print("produce", Budget.of(Stage.PRODUCE, calls));
-        print("fetch", Budget.of(Stage.FETCH, calls));
+        print("produce", StageDurations.of(Stage.PRODUCE, calls));
+        print("fetch", StageDurations.of(Stage.FETCH, calls));
     }
 
     private static List<Call> calls(Path recording) throws IOException {
@@ -49,7 +49,7 @@ public final class StageTimes {
                 enteredNs + event.getDuration().toNanos());
     }
 
-    private static void print(String kind, Budget budget) {
+    private static void print(String kind, StageDurations budget) {
         if (budget.requests() == 0) {
             System.err.printf(
                     "stages: the recording has no %s that went through all stages: have methods"

@@ -19,7 +19,7 @@ final class GroupJournal {
     private final BitSet members = new BitSet();
     private final long[] firstSinceNs;
     private long distinct;
-    private long repeatedAfterDeath;
+    private long repeatedAfterKill;
     private long repeatedOtherwise;
     private long sinceId = Long.MAX_VALUE;
 
@@ -47,7 +47,7 @@ final class GroupJournal {
         if (known[at] == NONE) {
             distinct++;
         } else if (isDead[known[at]]) {
-            repeatedAfterDeath++;
+            repeatedAfterKill++;
         } else {
             repeatedOtherwise++;
         }
@@ -64,8 +64,8 @@ final class GroupJournal {
         return distinct;
     }
 
-    long repeatedAfterDeath() {
-        return repeatedAfterDeath;
+    long repeatedAfterKill() {
+        return repeatedAfterKill;
     }
 
     long repeatedOtherwise() {
@@ -78,7 +78,7 @@ final class GroupJournal {
     }
 
     /** When the last partition resumed, or 0 if one has not resumed yet. */
-    long allWentOnNs() {
+    long allResumedNs() {
         long last = 0;
         for (long each : firstSinceNs) {
             if (each == 0) {

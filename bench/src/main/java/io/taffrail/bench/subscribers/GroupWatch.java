@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupWatch implements AutoCloseable {
 
     private static final int FIRST_GATEWAY_ID = 1000;
-    private static final long ANSWER_S_MAX = 10;
+    private static final long RESPONSE_TIMEOUT_S = 10;
 
     private final Admin admin;
     private final String group;
@@ -40,13 +40,13 @@ final class GroupWatch implements AutoCloseable {
     private @Nullable ConsumerGroupDescription description() throws InterruptedException {
         try {
             var described = admin.describeConsumerGroups(List.of(group)).describedGroups();
-            return requireNonNull(described.get(group)).get(ANSWER_S_MAX, TimeUnit.SECONDS);
+            return requireNonNull(described.get(group)).get(RESPONSE_TIMEOUT_S, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return null;
         }
     }
 
-    boolean isWhole(int members) throws InterruptedException {
+    boolean isStableWith(int members) throws InterruptedException {
         ConsumerGroupDescription known = description();
         return known != null
                 && known.members().size() == members

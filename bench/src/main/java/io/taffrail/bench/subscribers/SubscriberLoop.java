@@ -28,13 +28,13 @@ final class SubscriberLoop implements AutoCloseable {
     private static final int CONNECTING_MAX = 64;
 
     private final List<InetSocketAddress> gateways;
-    private final List<Subscriber> subscribers = new ArrayList<>();
+    private final List<WebSocketSubscriber> subscribers = new ArrayList<>();
     private final Selector selector;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final Random random;
     private final PriorityQueue<Attempt> attempts =
             new PriorityQueue<>(Comparator.comparingLong(Attempt::dueNs));
-    private final ConcurrentLinkedQueue<Runnable> asked = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Runnable> queries = new ConcurrentLinkedQueue<>();
     private final Thread thread = Thread.ofPlatform().name("subscribers").unstarted(this::run);
     private final CompletableFuture<Boolean> broken = new CompletableFuture<>();
     private int connecting;
@@ -42,7 +42,7 @@ final class SubscriberLoop implements AutoCloseable {
     private @Nullable String lastFailure;
     private volatile boolean isClosed;
 
-    private record Attempt(long dueNs, Subscriber subscriber, int gateway) {}
+    private record Attempt(long dueNs, WebSocketSubscriber subscriber, int gateway) {}
 
     SubscriberLoop(List<InetSocketAddress> gateways, long seed) throws IOException {
         this.gateways = List.copyOf(gateways);
@@ -51,7 +51,7 @@ final class SubscriberLoop implements AutoCloseable {
     }
 
     /** Call before starting. Subscribers are distributed evenly over the gateways. */
-    void add(Subscriber subscriber) {
+    void add(WebSocketSubscriber subscriber) {
         attempts.add(
                 new Attempt(System.nanoTime(), subscriber, subscribers.size() % gateways.size()));
         subscribers.add(subscriber);
@@ -62,19 +62,19 @@ final class SubscriberLoop implements AutoCloseable {
     }
 
     /** Evaluates a query on the loop's thread, which owns the subscribers' state. */
-    <T> T ask(Supplier<T> question) {
-        var answer = new CompletableFuture<T>();
+    <T> T query(Supplier<T> query) {
+        var response = new CompletableFuture<T>();
         broken.exceptionally(why -> {
-            answer.completeExceptionally(why);
+            response.completeExceptionally(why);
             return true;
         });
-        asked.add(() -> answer.complete(question.get()));
+        queries.add(() -> response.complete(query.get()));
         selector.wakeup();
-        return answer.join();
+        return response.join();
     }
 
     /** Call on the loop's thread. */
-    List<Subscriber> subscribers() {
+    List<WebSocketSubscriber> subscribers() {
         return subscribers;
     }
 
@@ -91,7 +91,7 @@ final class SubscriberLoop implements AutoCloseable {
     private void run() {
         try {
             while (!isClosed) {
-                for (Runnable next = asked.poll(); next != null; next = asked.poll()) {
+                for (Runnable next = queries.poll(); next != null; next = queries.poll()) {
                     next.run();
                 }
                 connectDue();
@@ -101,7 +101,7 @@ final class SubscriberLoop implements AutoCloseable {
                 }
                 selector.selectedKeys().clear();
             }
-            subscribers.forEach(Subscriber::close);
+            subscribers.forEach(WebSocketSubscriber::close);
             selector.close();
         } catch (IOException | RuntimeException e) {
             // The next call on another thread throws it.
@@ -126,7 +126,7 @@ final class SubscriberLoop implements AutoCloseable {
     }
 
     private void serve(SelectionKey key) {
-        Subscriber subscriber = (Subscriber) key.attachment();
+        WebSocketSubscriber subscriber = (WebSocketSubscriber) key.attachment();
         if (!key.isValid()) {
             return;
         }
@@ -147,7 +147,7 @@ final class SubscriberLoop implements AutoCloseable {
         }
     }
 
-    private void lost(Subscriber subscriber, @Nullable IOException why) {
+    private void lost(WebSocketSubscriber subscriber, @Nullable IOException why) {
         if (!subscriber.isOpen()) {
             connecting--;
             failedAttempts++;
@@ -155,7 +155,7 @@ final class SubscriberLoop implements AutoCloseable {
         }
         subscriber.close();
         int next =
-                subscriber.isRefused()
+                subscriber.isRejected()
                         ? subscriber.gateway()
                         : (subscriber.gateway() + 1) % gateways.size();
         long pauseNs = random.nextInt(PAUSE_MS_MAX) * 1_000_000L;

@@ -20,7 +20,7 @@ public final class Trial {
 
     private static final String GROUP = "subscribers";
     private static final int VALUE_BYTES = 80;
-    private static final long LOOK_NS = 50_000_000;
+    private static final long POLL_INTERVAL_NS = 50_000_000;
     private static final int JOIN_S_MAX = 180;
     private static final int RESUME_S_MAX = 90;
     private static final int DRAIN_S_MAX = 60;
@@ -30,7 +30,7 @@ public final class Trial {
     private final Map<String, String> measures = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();
     private final Produced produced;
-    private final Observation seen;
+    private final SubscriberTracker seen;
 
     private interface Condition {
         boolean holds() throws InterruptedException;
@@ -40,7 +40,7 @@ public final class Trial {
         this.plan = plan;
         this.produced = new Produced(plan.partitions());
         this.seen =
-                new Observation(
+                new SubscriberTracker(
                         plan.members(), plan.solos(), plan.partitions(), plan.gateways().size());
     }
 
@@ -73,7 +73,7 @@ public final class Trial {
             kill(loop, watch, records, victim);
             records.stop();
             drain(loop);
-            judge(loop);
+            verify(loop);
         }
         return new TrialResult(measures, faults);
     }
@@ -90,22 +90,23 @@ public final class Trial {
     private void join(SubscriberLoop loop, GroupWatch watch) throws InterruptedException {
         for (int i = 0; i < plan.members() + plan.solos(); i++) {
             String group = i < plan.members() ? GROUP : null;
-            loop.add(new Subscriber(i, plan.topic(), group, seen));
+            loop.add(new WebSocketSubscriber(i, plan.topic(), group, seen));
         }
         long startNs = System.nanoTime();
         loop.start();
-        Supplier<Boolean> areOpen = () -> loop.subscribers().stream().allMatch(Subscriber::isOpen);
+        Supplier<Boolean> areOpen =
+                () -> loop.subscribers().stream().allMatch(WebSocketSubscriber::isOpen);
         require(
-                await(JOIN_S_MAX, () -> loop.ask(areOpen)),
+                await(JOIN_S_MAX, () -> loop.query(areOpen)),
                 "not all sockets opened within " + JOIN_S_MAX + " s");
         measure("all sockets open (s)", secondsSince(startNs));
         boolean isThere =
                 await(
                         JOIN_S_MAX,
                         () ->
-                                loop.ask(areOpen)
-                                        && loop.ask(seen::isSpread)
-                                        && watch.isWhole(plan.members()));
+                                loop.query(areOpen)
+                                        && loop.query(seen::isFullyAssigned)
+                                        && watch.isStableWith(plan.members()));
         require(isThere, "not all members joined within " + JOIN_S_MAX + " s: " + watch.state());
         measure("and the group at rest (s)", secondsSince(startNs));
     }
@@ -135,14 +136,14 @@ public final class Trial {
                 "CPU of both gateways (s per million deliveries)",
                 "%.1f".formatted(cpu * MILLION / Math.max(1, delivered)));
         long repeated =
-                loop.ask(
-                        () -> seen.group().repeatedAfterDeath() + seen.group().repeatedOtherwise());
+                loop.query(
+                        () -> seen.group().repeatedAfterKill() + seen.group().repeatedOtherwise());
         measure("redelivered to the group without a kill", "" + repeated);
         require(repeated == 0, repeated + " records came to the group twice without a kill");
     }
 
     private long deliveries(SubscriberLoop loop) {
-        return loop.ask(() -> seen.soloReceived() + seen.group().distinct());
+        return loop.query(() -> seen.soloReceived() + seen.group().distinct());
     }
 
     private void kill(SubscriberLoop loop, GroupWatch watch, Records records, int victim)
@@ -155,13 +156,13 @@ public final class Trial {
                                 plan.killsCoordinator()
                                         ? "which coordinates the group"
                                         : "which does not coordinate the group"));
-        loop.ask(() -> {
-            seen.kills(victim, loop.subscribers(), records.nextId());
+        loop.query(() -> {
+            seen.onKill(victim, loop.subscribers(), records.nextId());
             return true;
         });
         measure(
                 "its members / subscribers without a group",
-                loop.ask(() -> seen.wereThere(true) + " / " + seen.wereThere(false)));
+                loop.query(() -> seen.countOnVictim(true) + " / " + seen.countOnVictim(false)));
         long killedNs = System.nanoTime();
         plan.gateways().get(victim).kill();
         long[] wholeNs = {0};
@@ -169,22 +170,22 @@ public final class Trial {
                 await(
                         RESUME_S_MAX,
                         () -> {
-                            if (wholeNs[0] == 0 && watch.isWhole(plan.members())) {
+                            if (wholeNs[0] == 0 && watch.isStableWith(plan.members())) {
                                 wholeNs[0] = System.nanoTime();
                             }
                             return wholeNs[0] != 0
-                                    && loop.ask(seen::haveAllResumed)
-                                    && loop.ask(seen::isSpread);
+                                    && loop.query(seen::haveAllResumed)
+                                    && loop.query(seen::isFullyAssigned);
                         });
         measure(
                 "all its members connected again after (s)",
-                after(killedNs, loop.ask(() -> seen.lastResumedNs(true))));
+                after(killedNs, loop.query(() -> seen.lastResumedNs(true))));
         measure(
                 "all its subscribers without a group got their next record after (s)",
-                after(killedNs, loop.ask(() -> seen.lastResumedNs(false))));
+                after(killedNs, loop.query(() -> seen.lastResumedNs(false))));
         measure(
                 "every partition was read by the group again after (s)",
-                after(killedNs, loop.ask(() -> seen.group().allWentOnNs())));
+                after(killedNs, loop.query(() -> seen.group().allResumedNs())));
         measure("the group was whole and stable again after (s)", after(killedNs, wholeNs[0]));
         if (!haveResumed) {
             faults.add(
@@ -192,8 +193,8 @@ public final class Trial {
                             .formatted(
                                     RESUME_S_MAX,
                                     watch.state(),
-                                    loop.ask(() -> seen.group().stillWaiting()),
-                                    loop.ask(loop::lastFailure)));
+                                    loop.query(() -> seen.group().stillWaiting()),
+                                    loop.query(loop::lastFailure)));
         }
         long leftNs = killedNs + plan.seconds() * 1_000_000_000L - System.nanoTime();
         pause(Math.max(0, leftNs / 1e9));
@@ -214,20 +215,20 @@ public final class Trial {
         await(
                 DRAIN_S_MAX,
                 () ->
-                        loop.ask(() ->
+                        loop.query(() ->
                                 seen.group().distinct() == count
                                         && seen.soloComplete(totals) == plan.solos()));
     }
 
-    private void judge(SubscriberLoop loop) {
+    private void verify(SubscriberLoop loop) {
         Produced.Totals totals = produced.totals();
         long count = produced.count();
-        loop.ask(() -> {
-            judgeSolos(count, seen.soloComplete(totals));
-            judgeGroup(count);
+        loop.query(() -> {
+            verifySolos(count, seen.soloComplete(totals));
+            verifyGroup(count);
             measure("connections, and attempts that failed", connections(loop));
-            measure("unexpected frames", "" + seen.surprisedCount());
-            seen.surprises().forEach(each -> System.err.println("unexpected: " + each));
+            measure("unexpected frames", "" + seen.unexpectedFrameCount());
+            seen.unexpectedFrames().forEach(each -> System.err.println("unexpected: " + each));
             return true;
         });
     }
@@ -240,7 +241,7 @@ public final class Trial {
                 + (why == null ? "" : " (such as " + why + ")");
     }
 
-    private void judgeSolos(long count, int complete) {
+    private void verifySolos(long count, int complete) {
         measure("records", "" + count);
         measure(
                 "subscribers without a group that have every record once and in order",
@@ -252,13 +253,13 @@ public final class Trial {
         require(seen.soloRepeated() == 0, seen.soloRepeated() + " records came despite a token");
     }
 
-    private void judgeGroup(long count) {
+    private void verifyGroup(long count) {
         GroupJournal group = seen.group();
         measure("records that the group has", group.distinct() + " of " + count);
         measure("members that were sent records", group.readers() + " of " + plan.members());
         measure(
                 "redelivered, first sent by the killed gateway / by the other",
-                group.repeatedAfterDeath() + " / " + group.repeatedOtherwise());
+                group.repeatedAfterKill() + " / " + group.repeatedOtherwise());
         require(group.distinct() == count, "the group lacks " + (count - group.distinct()));
     }
 
@@ -280,7 +281,7 @@ public final class Trial {
     private static void pause(double seconds) {
         long untilNs = System.nanoTime() + (long) (seconds * 1e9);
         while (System.nanoTime() < untilNs) {
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
     }
 
@@ -290,7 +291,7 @@ public final class Trial {
             if (System.nanoTime() > untilNs) {
                 return false;
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
         return true;
     }

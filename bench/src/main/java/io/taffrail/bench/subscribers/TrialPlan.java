@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * The parameters of a trial.
+ *
  * @param topic the topic to create
  * @param members the number of subscribers in the group
  * @param solos the number of subscribers without a group

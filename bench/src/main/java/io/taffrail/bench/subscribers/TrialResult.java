@@ -6,10 +6,11 @@ import java.util.Map;
 
 /**
  * The result of a trial.
- * @param measures the measurements by name, in table order
+ *
+ * @param measurements the measurements by name, in table order
  * @param faults one sentence per failed check; empty on success
  */
-public record TrialResult(Map<String, String> measures, List<String> faults) {
+public record TrialResult(Map<String, String> measurements, List<String> faults) {
 
     public TrialResult {
         faults = List.copyOf(faults);
@@ -18,7 +19,7 @@ public record TrialResult(Map<String, String> measures, List<String> faults) {
     /** Formats the measurements as table rows. */
     public String table() {
         var lines = new ArrayList<String>();
-        measures.forEach((name, value) -> lines.add("| " + name + " | " + value + " |"));
+        measurements.forEach((name, value) -> lines.add("| " + name + " | " + value + " |"));
         return String.join("\n", lines);
     }
 }

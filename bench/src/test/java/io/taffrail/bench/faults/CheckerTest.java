@@ -3,7 +3,7 @@ package io.taffrail.bench.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** A correct history passes, and each planted violation is detected and named correctly. */
 class CheckerTest {
 
-    private final History history = new History();
+    private final ClientHistory history = new ClientHistory();
 
     @BeforeEach
     void threeRecordsThatEverybodySaw() {
@@ -34,13 +34,13 @@ class CheckerTest {
             boolean mayRepeat) {
         history.begin(client, number);
         history.add(
-                new Operation(
+                new WriteOperation(
                         client, number, partition, number, number, outcome, offset, mayRepeat));
     }
 
     private void everybodySees(int partition, long offset, String value) {
         sees(KafkaReader.NAME, partition, offset, value);
-        sees(History.FINAL, partition, offset, value);
+        sees(ClientHistory.FINAL, partition, offset, value);
     }
 
     private void sees(String reader, int partition, long offset, String value) {
@@ -48,7 +48,7 @@ class CheckerTest {
     }
 
     private CheckResult judge() {
-        return Checker.judge(history);
+        return Checker.check(history);
     }
 
     private void assertOnly(Violation violation) {
@@ -90,7 +90,7 @@ class CheckerTest {
     @Test
     void aRecordAcknowledgedWithoutAnOffsetIsMissedByAReaderThatDoesNotSeeIt() {
         append("a", 3, 0, -1);
-        sees(History.FINAL, 0, 3, "a:3");
+        sees(ClientHistory.FINAL, 0, 3, "a:3");
 
         assertOnly(Violation.UNSEEN);
     }
@@ -107,7 +107,7 @@ class CheckerTest {
     @Test
     void aRecordThatOnlyTheFinalReaderSawIsUnseen() {
         append("a", 3, 0, 3);
-        sees(History.FINAL, 0, 3, "a:3");
+        sees(ClientHistory.FINAL, 0, 3, "a:3");
 
         assertOnly(Violation.UNSEEN);
     }
@@ -143,7 +143,7 @@ class CheckerTest {
         append("b", 0, 0, 3);
         history.begin("b", 1);
         sees(KafkaReader.NAME, 0, 3, "b:1");
-        sees(History.FINAL, 0, 3, "b:0");
+        sees(ClientHistory.FINAL, 0, 3, "b:0");
 
         assertOnly(Violation.INCONSISTENT);
     }
@@ -175,7 +175,7 @@ class CheckerTest {
     void aReaderThatMissesAnUnacknowledgedOffsetSkippedIt() {
         operation("a", 3, 0, -1, Outcome.UNKNOWN, false);
         append("a", 4, 0, 4);
-        sees(History.FINAL, 0, 3, "a:3");
+        sees(ClientHistory.FINAL, 0, 3, "a:3");
         everybodySees(0, 4, "a:4");
 
         assertOnly(Violation.SKIPPED);
@@ -190,7 +190,7 @@ class CheckerTest {
 
     @Test
     void theLongestGapIsThatOfTheSlowestPartition() {
-        List<Operation> operations =
+        List<WriteOperation> operations =
                 List.of(ok("a", 0, 10), ok("a", 1, 20), ok("a", 0, 60), ok("a", 1, 90));
 
         assertThat(Gaps.ofWriters(operations, 0, ms(100)))
@@ -199,14 +199,14 @@ class CheckerTest {
 
     @Test
     void aClientThatStopsHasAGapUntilTheEnd() {
-        List<Operation> operations = List.of(ok("a", 0, 10), ok("a", 0, 20));
+        List<WriteOperation> operations = List.of(ok("a", 0, 10), ok("a", 0, 20));
 
         assertThat(Gaps.ofWriters(operations, 0, ms(500)))
                 .containsExactly(new Gaps.Gap("a/0", 480, 20));
     }
 
-    private static Operation ok(String client, int partition, long endMs) {
-        return new Operation(client, 0, partition, 0, ms(endMs), Outcome.OK, 0, false);
+    private static WriteOperation ok(String client, int partition, long endMs) {
+        return new WriteOperation(client, 0, partition, 0, ms(endMs), Outcome.OK, 0, false);
     }
 
     private static long ms(long count) {

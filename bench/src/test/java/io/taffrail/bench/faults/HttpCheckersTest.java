@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.bench.faults.CheckResult.Finding;
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.Operation.Outcome;
 import io.taffrail.bench.faults.TableChecker.Lookup;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The checkers of keyed writes, transactions and table updates detect planted violations. */
 class HttpCheckersTest {
 
-    private final History history = new History();
+    private final ClientHistory history = new ClientHistory();
     private final List<Lookup> lookups = new ArrayList<>();
 
     @Test
@@ -93,17 +93,18 @@ class HttpCheckersTest {
     private void updated(String client, long readOffset, long offset, long readNs) {
         lookups.add(new Lookup("k", readNs, readOffset, client + ":0"));
         history.begin(client, 0);
-        history.add(new Operation(client, 0, 0, readNs, readNs + 10, Outcome.OK, offset, false));
+        history.add(
+                new WriteOperation(client, 0, 0, readNs, readNs + 10, Outcome.OK, offset, false));
         stored(client, 0, offset);
     }
 
     private void told(String client, Outcome outcome, int partition, long offset) {
         history.begin(client, 0);
-        history.add(new Operation(client, 0, partition, 0, 10, outcome, offset, false));
+        history.add(new WriteOperation(client, 0, partition, 0, 10, outcome, offset, false));
     }
 
     private void stored(String client, int partition, long offset) {
-        history.add(new ReadRecord(History.FINAL, partition, offset, client + ":0", 100));
+        history.add(new ReadRecord(ClientHistory.FINAL, partition, offset, client + ":0", 100));
     }
 
     private List<Violation> violations() {

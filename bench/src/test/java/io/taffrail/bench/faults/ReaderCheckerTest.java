@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.bench.faults.CheckResult.Finding;
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.History.Disconnect;
-import io.taffrail.bench.faults.History.Purge;
-import io.taffrail.bench.faults.History.Reader;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.ClientHistory.Disconnect;
+import io.taffrail.bench.faults.ClientHistory.Purge;
+import io.taffrail.bench.faults.ClientHistory.Reader;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +21,7 @@ class ReaderCheckerTest {
     private static final String READER = "reader";
     private static final long ABORTED = 2;
 
-    private final History history = new History();
+    private final ClientHistory history = new ClientHistory();
     private long nowNs;
 
     @BeforeEach
@@ -30,7 +30,7 @@ class ReaderCheckerTest {
         for (long offset : new long[] {0, 1, ABORTED, 4, 5}) {
             history.begin(client(offset), offset);
             history.add(
-                    new Operation(
+                    new WriteOperation(
                             client(offset),
                             offset,
                             0,
@@ -40,13 +40,14 @@ class ReaderCheckerTest {
                             offset,
                             false));
         }
-        history.replaceLog(History.FINAL, records(History.FINAL, 0, 1, 4, 5));
-        history.replaceLog(History.STORED, records(History.STORED, 0, 1, ABORTED, 4, 5));
+        history.replaceLog(ClientHistory.FINAL, records(ClientHistory.FINAL, 0, 1, 4, 5));
+        history.replaceLog(
+                ClientHistory.STORED, records(ClientHistory.STORED, 0, 1, ABORTED, 4, 5));
     }
 
     @ParameterizedTest
     @EnumSource(names = "UNCOMMITTED", mode = EnumSource.Mode.EXCLUDE)
-    void markersAndAbortedRecordsAreNotGaps(Delivery delivery) {
+    void markersAndAbortedRecordsAreNotGaps(DeliveryGuarantee delivery) {
         start(delivery, false);
         receive(0, 1, 4, 5);
 
@@ -55,7 +56,7 @@ class ReaderCheckerTest {
 
     @ParameterizedTest
     @EnumSource(names = "UNCOMMITTED", mode = EnumSource.Mode.EXCLUDE)
-    void noCommittedReaderMayReceiveAnAbortedRecord(Delivery delivery) {
+    void noCommittedReaderMayReceiveAnAbortedRecord(DeliveryGuarantee delivery) {
         start(delivery, false);
         receive(0, 1, ABORTED, 4, 5);
 
@@ -64,7 +65,7 @@ class ReaderCheckerTest {
 
     @ParameterizedTest
     @EnumSource
-    void aReaderThatReceivesNothingIsReported(Delivery delivery) {
+    void aReaderThatReceivesNothingIsReported(DeliveryGuarantee delivery) {
         start(delivery, true);
 
         assertThat(violations()).containsOnly(Violation.UNSEEN);
@@ -72,14 +73,14 @@ class ReaderCheckerTest {
 
     @Test
     void anAbortedRecordInTheCommittedLogIsReported() {
-        history.replaceLog(History.FINAL, records(History.FINAL, 0, 1, ABORTED, 4, 5));
+        history.replaceLog(ClientHistory.FINAL, records(ClientHistory.FINAL, 0, 1, ABORTED, 4, 5));
 
         assertThat(violations()).containsExactly(Violation.PARTIAL, Violation.ABORTED_READ);
     }
 
     @Test
     void anUncommittedReaderMustReceiveAbortedRecords() {
-        start(Delivery.UNCOMMITTED, false);
+        start(DeliveryGuarantee.UNCOMMITTED, false);
         receive(0, 1, 4, 5);
 
         assertThat(violations()).containsExactly(Violation.SKIPPED);
@@ -87,7 +88,7 @@ class ReaderCheckerTest {
 
     @Test
     void aGroupMayRepeatRecords() {
-        start(Delivery.AT_LEAST_ONCE, false);
+        start(DeliveryGuarantee.AT_LEAST_ONCE, false);
         receive(0, 1, 4, 1, 4, 5);
 
         assertThat(violations()).isEmpty();
@@ -95,7 +96,7 @@ class ReaderCheckerTest {
 
     @Test
     void aGroupWithManualCommitsMayNotSkipAtADisconnect() {
-        start(Delivery.AT_LEAST_ONCE, false);
+        start(DeliveryGuarantee.AT_LEAST_ONCE, false);
         receive(0);
         disconnect();
         receive(4, 5);
@@ -105,7 +106,7 @@ class ReaderCheckerTest {
 
     @Test
     void automaticCommitsMayLoseRecordsAtADisconnect() {
-        start(Delivery.AUTO_COMMIT, false);
+        start(DeliveryGuarantee.AUTO_COMMIT, false);
         receive(0);
         disconnect();
         receive(4, 5);
@@ -115,7 +116,7 @@ class ReaderCheckerTest {
 
     @Test
     void automaticCommitsMayNotLoseRecordsWithinAConnection() {
-        start(Delivery.AUTO_COMMIT, false);
+        start(DeliveryGuarantee.AUTO_COMMIT, false);
         disconnect();
         receive(0, 4, 5);
         disconnect();
@@ -125,7 +126,7 @@ class ReaderCheckerTest {
 
     @Test
     void aQueueMayReorderAndRepeatJobs() {
-        start(Delivery.ANY_ORDER, false);
+        start(DeliveryGuarantee.ANY_ORDER, false);
         receive(5, 4, 0, 1, 4);
 
         assertThat(violations()).isEmpty();
@@ -133,7 +134,7 @@ class ReaderCheckerTest {
 
     @Test
     void aJobThatNoWorkerReceivedIsUnseen() {
-        start(Delivery.ANY_ORDER, false);
+        start(DeliveryGuarantee.ANY_ORDER, false);
         receive(5, 0, 4);
 
         assertThat(violations()).containsExactly(Violation.UNSEEN);
@@ -141,7 +142,7 @@ class ReaderCheckerTest {
 
     @Test
     void aWebhookMayReorderDifferentKeys() {
-        start(Delivery.KEY_ORDER, false);
+        start(DeliveryGuarantee.KEY_ORDER, false);
         receive(1, 5, 0, 4);
 
         assertThat(violations()).isEmpty();
@@ -149,7 +150,7 @@ class ReaderCheckerTest {
 
     @Test
     void aWebhookMayNotReorderOneKey() {
-        start(Delivery.KEY_ORDER, false);
+        start(DeliveryGuarantee.KEY_ORDER, false);
         receive(4, 0, 1, 5);
 
         assertThat(violations()).containsExactly(Violation.REORDERED);
@@ -157,7 +158,7 @@ class ReaderCheckerTest {
 
     @Test
     void aPurgeMayOvertakeASlowReader() {
-        start(Delivery.EXACTLY_ONCE, true);
+        start(DeliveryGuarantee.EXACTLY_ONCE, true);
         receive(0);
         purge(4);
         receive(4, 5);
@@ -167,7 +168,7 @@ class ReaderCheckerTest {
 
     @Test
     void aPurgeDoesNotExcuseRecordsThatItKept() {
-        start(Delivery.EXACTLY_ONCE, true);
+        start(DeliveryGuarantee.EXACTLY_ONCE, true);
         purge(4);
         receive(5);
 
@@ -176,7 +177,7 @@ class ReaderCheckerTest {
 
     @Test
     void aPurgeDoesNotExcuseAnEarlierGap() {
-        start(Delivery.EXACTLY_ONCE, true);
+        start(DeliveryGuarantee.EXACTLY_ONCE, true);
         receive(0, 4, 5);
         purge(4);
 
@@ -185,7 +186,7 @@ class ReaderCheckerTest {
 
     @Test
     void aPurgeDoesNotExcuseAReaderThatItWaitedFor() {
-        start(Delivery.EXACTLY_ONCE, false);
+        start(DeliveryGuarantee.EXACTLY_ONCE, false);
         purge(4);
         receive(4, 5);
 
@@ -195,7 +196,7 @@ class ReaderCheckerTest {
     @Test
     void aReaderThatStartsAfterAPurgeBeginsAtTheLogStart() {
         purge(4);
-        start(Delivery.EXACTLY_ONCE, false);
+        start(DeliveryGuarantee.EXACTLY_ONCE, false);
         receive(4, 5);
 
         assertThat(violations()).isEmpty();
@@ -204,7 +205,7 @@ class ReaderCheckerTest {
     @Test
     void aReaderThatStartsAfterAPurgeMayNotReceivePurgedRecords() {
         purge(4);
-        start(Delivery.EXACTLY_ONCE, false);
+        start(DeliveryGuarantee.EXACTLY_ONCE, false);
         receive(1, 4, 5);
 
         assertThat(violations()).containsExactly(Violation.PURGED_READ);
@@ -213,7 +214,7 @@ class ReaderCheckerTest {
     @Test
     void purgedRecordsAreNotLostButLaterOnesAre() {
         purge(4);
-        history.replaceLog(History.FINAL, records(History.FINAL, 5));
+        history.replaceLog(ClientHistory.FINAL, records(ClientHistory.FINAL, 5));
 
         assertThat(violations()).containsExactly(Violation.LOST);
     }
@@ -221,7 +222,7 @@ class ReaderCheckerTest {
     @Test
     void purgedRecordsMayNotReappearInTheLog() {
         purge(4);
-        history.replaceLog(History.STORED, records(History.STORED, 1, 4, 5));
+        history.replaceLog(ClientHistory.STORED, records(ClientHistory.STORED, 1, 4, 5));
 
         assertThat(violations()).containsExactly(Violation.WENT_BACK);
     }
@@ -236,7 +237,7 @@ class ReaderCheckerTest {
         assertThat(result.findings()).singleElement().asString().contains("LOST", "offset=4");
     }
 
-    private void start(Delivery delivery, boolean isSlow) {
+    private void start(DeliveryGuarantee delivery, boolean isSlow) {
         history.add(new Reader(READER, delivery, isSlow, ++nowNs));
     }
 
@@ -270,6 +271,6 @@ class ReaderCheckerTest {
     }
 
     private List<Violation> violations() {
-        return Checker.judge(history).findings().stream().map(Finding::violation).toList();
+        return Checker.check(history).findings().stream().map(Finding::violation).toList();
     }
 }

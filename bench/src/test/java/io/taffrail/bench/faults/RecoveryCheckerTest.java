@@ -3,9 +3,9 @@ package io.taffrail.bench.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.bench.faults.CheckResult.Violation;
-import io.taffrail.bench.faults.History.Disconnect;
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.ClientHistory.Disconnect;
 import io.taffrail.bench.faults.RecoveryChecker.Alert;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ class RecoveryCheckerTest {
 
     @Test
     void onlyWritesThatStartAndSucceedDuringTheFaultShowAvailability() {
-        List<Operation> operations =
+        List<WriteOperation> operations =
                 Stream.of(
                                 write("served", 110, 120, Outcome.OK),
                                 write("early", 90, 120, Outcome.OK),
@@ -103,8 +103,8 @@ class RecoveryCheckerTest {
         assertFound(Violation.ALERT_MISSING, "stalled");
     }
 
-    private static Operation write(String client, long startNs, long endNs, Outcome outcome) {
-        return new Operation(client, 0, 0, startNs, endNs, outcome, 0, false);
+    private static WriteOperation write(String client, long startNs, long endNs, Outcome outcome) {
+        return new WriteOperation(client, 0, 0, startNs, endNs, outcome, 0, false);
     }
 
     private void assertFound(Violation violation, String... subjects) {

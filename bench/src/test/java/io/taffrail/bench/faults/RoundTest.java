@@ -2,7 +2,7 @@ package io.taffrail.bench.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.bench.faults.Operation.Outcome;
+import io.taffrail.bench.faults.WriteOperation.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,10 +17,10 @@ class RoundTest {
 
     @Test
     void theLastLoadTakesTheRest() {
-        assertThat(Round.dealOut(12, 5)).containsExactly(5, 5, 2);
-        assertThat(Round.dealOut(10, 5)).containsExactly(5, 5);
-        assertThat(Round.dealOut(3, 5)).containsExactly(3);
-        assertThat(Round.dealOut(3, 1)).containsExactly(1, 1, 1);
+        assertThat(Round.distribute(12, 5)).containsExactly(5, 5, 2);
+        assertThat(Round.distribute(10, 5)).containsExactly(5, 5);
+        assertThat(Round.distribute(3, 5)).containsExactly(3);
+        assertThat(Round.distribute(3, 1)).containsExactly(1, 1, 1);
     }
 
     @Test
@@ -33,11 +33,11 @@ class RoundTest {
 
     @Test
     void aLostRecordIsTracedToTheRoundInWhichItWasAcknowledged() {
-        var history = new History();
+        var history = new ClientHistory();
         history.begin("a", 0);
-        history.add(new Operation("a", 0, 0, ms(210), ms(220), Outcome.OK, 0, false));
+        history.add(new WriteOperation("a", 0, 0, ms(210), ms(220), Outcome.OK, 0, false));
 
-        CheckResult verdict = Checker.judge(history);
+        CheckResult verdict = Checker.check(history);
 
         assertThat(Round.at(ROUNDS, verdict.findings().getFirst().atNs()))
                 .contains(ROUNDS.getLast());
@@ -45,11 +45,12 @@ class RoundTest {
 
     @Test
     void eachRoundHasItsOwnGaps() {
-        var history = new History();
+        var history = new ClientHistory();
         for (long atMs : new long[] {110, 190, 230, 290}) {
-            history.add(new Operation("a", atMs, 0, ms(atMs), ms(atMs), Outcome.OK, atMs, false));
             history.add(
-                    new Operation(
+                    new WriteOperation("a", atMs, 0, ms(atMs), ms(atMs), Outcome.OK, atMs, false));
+            history.add(
+                    new WriteOperation(
                             RestWriter.NAME, atMs, 0, ms(atMs), ms(atMs), Outcome.OK, atMs, false));
             history.add(new ReadRecord("consumer", 0, atMs, "a:" + atMs, ms(atMs + 5)));
         }
@@ -65,8 +66,8 @@ class RoundTest {
 
     @Test
     void rereadRecordsDoNotCountAsAGap() {
-        var history = new History();
-        history.add(new ReadRecord(History.FINAL, 0, 0, "a:0", ms(150)));
+        var history = new ClientHistory();
+        history.add(new ReadRecord(ClientHistory.FINAL, 0, 0, "a:0", ms(150)));
 
         assertThat(RoundGaps.of(history, ROUNDS.getFirst()).readers()).isEmpty();
     }

@@ -52,15 +52,15 @@ class JournalsTest {
         group.died(0, 102);
         group.received(2, 1, 0, 0, 100, 2);
         group.received(2, 1, 0, 1, 101, 3);
-        assertThat(group.allWentOnNs()).isZero();
+        assertThat(group.allResumedNs()).isZero();
         group.received(1, 0, 0, 2, 102, 3);
-        assertThat(group.allWentOnNs()).as("the dead one's last words").isZero();
+        assertThat(group.allResumedNs()).as("the dead one's last words").isZero();
         group.received(2, 1, 0, 2, 102, 4);
 
-        assertThat(group.repeatedAfterDeath()).isEqualTo(2);
+        assertThat(group.repeatedAfterKill()).isEqualTo(2);
         assertThat(group.repeatedOtherwise()).isOne();
         assertThat(group.distinct()).isEqualTo(3);
         assertThat(group.readers()).isEqualTo(2);
-        assertThat(group.allWentOnNs()).isEqualTo(4);
+        assertThat(group.allResumedNs()).isEqualTo(4);
     }
 }

@@ -11,9 +11,9 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchHeader;
@@ -49,7 +49,7 @@ public final class AppendIfHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.APPEND_IF);
+        return ApiRange.ofExtension(ApiCatalog.APPEND_IF);
     }
 
     @Override
@@ -58,16 +58,16 @@ public final class AppendIfHandler implements ApiHandler {
         Partition partition = partitions.find(request.topic(), request.partition());
         if (partition == null) {
             exchange.respond(
-                    refusal(
-                            new Rejected(
-                                    partitions.absence(request.topic(), request.partition()),
+                    errorResponse(
+                            new Rejection(
+                                    partitions.notFoundError(request.topic(), request.partition()),
                                     "partition %s-%d is not on this broker"
                                             .formatted(request.topic(), request.partition()))));
             return;
         }
-        Rejected reserved = partitions.objectionToWriter(partition, exchange::isOfNode);
+        Rejection reserved = partitions.writeRejection(partition, exchange::isFromNode);
         if (reserved != null) {
-            exchange.respond(refusal(reserved));
+            exchange.respond(errorResponse(reserved));
             return;
         }
         append(partition, request, exchange.peer(), exchange.receivedNs(), exchange::respond);
@@ -81,9 +81,9 @@ public final class AppendIfHandler implements ApiHandler {
             long receivedNs,
             Consumer<AppendIfResponse> respond) {
         ByteBuffer batch = ByteBuffer.wrap(request.batch());
-        Rejected objection = objection(partition, request.condition(), batch);
-        if (objection != null) {
-            respond.accept(refusal(objection));
+        Rejection rejection = validate(partition, request.condition(), batch);
+        if (rejection != null) {
+            respond.accept(errorResponse(rejection));
             return;
         }
         partition.append(
@@ -92,29 +92,29 @@ public final class AppendIfHandler implements ApiHandler {
                         Acks.ALL,
                         receivedNs + request.timeoutMs() * 1_000_000L,
                         () -> {},
-                        result -> respond.accept(answer(result)),
+                        result -> respond.accept(response(result)),
                         log -> isUnchanged(respond, log, request.condition(), batch)));
     }
 
-    private static @Nullable Rejected objection(
+    private static @Nullable Rejection validate(
             Partition partition, AppendCondition condition, ByteBuffer batch) {
         if (isOfAnotherTopic(partition, condition)) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.UNKNOWN_TOPIC_ID,
                     "partition %s does not belong to the topic with id %s"
                             .formatted(partition.id(), condition.topicId()));
         }
         if (batch.remaining() < BatchHeader.SIZE_BYTES) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_RECORD, "no record was sent for partition " + partition.id());
         }
         if (CoordinatedTopics.contains(partition.id().topic())) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "only the coordinator can write to " + partition.id());
         }
         return new BatchHeader().wrap(batch, 0).isTransactional()
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.INVALID_TXN_STATE,
                         "no transaction is open for " + partition.id() + ": begin one first")
                 : null;
@@ -133,20 +133,20 @@ public final class AppendIfHandler implements ApiHandler {
             PartitionLog log,
             AppendCondition condition,
             ByteBuffer batch) {
-        if (condition.isRepeated() && hasAlready(log, batch)) {
+        if (condition.isRepeated() && isDuplicate(log, batch)) {
             // The log detects the duplicate and returns its offset.
             return true;
         }
         try {
-            AppendOutcome obstacle = obstacle(log.view(), condition);
-            if (obstacle != null) {
-                respond.accept(AppendIfResponse.of(obstacle));
+            AppendOutcome conflict = conflict(log.view(), condition);
+            if (conflict != null) {
+                respond.accept(AppendIfResponse.of(conflict));
             }
-            return obstacle == null;
+            return conflict == null;
         } catch (IOException e) {
             respond.accept(
-                    refusal(
-                            new Rejected(
+                    errorResponse(
+                            new Rejection(
                                     ErrorCode.KAFKA_STORAGE_ERROR,
                                     "the end of the log cannot be read: " + e.getMessage())));
             return false;
@@ -156,7 +156,7 @@ public final class AppendIfHandler implements ApiHandler {
     /**
      * A sender has at most one batch in flight per producer, so checking the last batch is enough.
      */
-    private static boolean hasAlready(PartitionLog log, ByteBuffer batch) {
+    private static boolean isDuplicate(PartitionLog log, ByteBuffer batch) {
         var header = new BatchHeader().wrap(batch, batch.position());
         return log.activeProducers().stream()
                 .anyMatch(producer ->
@@ -165,10 +165,10 @@ public final class AppendIfHandler implements ApiHandler {
                                 && producer.lastSequence() == header.lastSequence());
     }
 
-    private static @Nullable AppendOutcome obstacle(LogView log, AppendCondition condition)
+    private static @Nullable AppendOutcome conflict(LogView log, AppendCondition condition)
             throws IOException {
-        if (condition.isOfWholeLog()) {
-            return obstacle(log.endOffset(), condition.searchedTo());
+        if (condition.isOnWholeLog()) {
+            return conflict(log.endOffset(), condition.searchedTo());
         }
         KeySearch.Found found =
                 KeySearch.search(log, condition.key(), condition.searchedTo(), SEARCHED_BYTES_MAX);
@@ -178,29 +178,29 @@ public final class AppendIfHandler implements ApiHandler {
         }
         // The log may have lost records that the sender has seen.
         boolean isSearched = found.nextOffset() == log.endOffset();
-        return isSearched ? null : new AppendOutcome.LookAgain();
+        return isSearched ? null : new AppendOutcome.ReadAgain();
     }
 
-    private static @Nullable AppendOutcome obstacle(long endOffset, long expectedEndOffset) {
+    private static @Nullable AppendOutcome conflict(long endOffset, long expectedEndOffset) {
         if (endOffset == expectedEndOffset) {
             return null;
         }
         return endOffset > expectedEndOffset
                 ? new AppendOutcome.Changed(endOffset)
-                : new AppendOutcome.LookAgain();
+                : new AppendOutcome.ReadAgain();
     }
 
-    private static AppendIfResponse answer(AppendResult result) {
+    private static AppendIfResponse response(AppendResult result) {
         return switch (result) {
             case Appended appended ->
                     AppendIfResponse.of(
                             new AppendOutcome.Appended(
                                     appended.firstOffset(), appended.logAppendTimeMs()));
-            case Refused refused -> refusal(refused.rejected());
+            case Rejected rejected -> errorResponse(rejected.rejected());
         };
     }
 
-    private static AppendIfResponse refusal(Rejected rejected) {
+    private static AppendIfResponse errorResponse(Rejection rejected) {
         return AppendIfResponse.error(ErrorTable.code(rejected.reason()), rejected.message());
     }
 }

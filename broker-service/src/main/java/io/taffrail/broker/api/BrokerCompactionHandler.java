@@ -4,7 +4,7 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.compact.CompactorActivity;
-import io.taffrail.broker.storage.read.CompactionStanding;
+import io.taffrail.broker.storage.read.LogCompactionStatus;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -28,25 +28,25 @@ final class BrokerCompactionHandler implements ApiHandler {
     private static final int FAILED_MAX = 100;
 
     private final Partitions partitions;
-    private final Function<Partition, @Nullable CompactionStanding> standings;
+    private final Function<Partition, @Nullable LogCompactionStatus> statuses;
     private final Supplier<@Nullable CompactorActivity> activity;
 
     /**
-     * @param standings a partition's compaction status; null if its log is not compacted
+     * @param statuses a partition's compaction status; null if its log is not compacted
      * @param activity null if the broker has no compactor
      */
     BrokerCompactionHandler(
             Partitions partitions,
-            Function<Partition, @Nullable CompactionStanding> standings,
+            Function<Partition, @Nullable LogCompactionStatus> statuses,
             Supplier<@Nullable CompactorActivity> activity) {
         this.partitions = partitions;
-        this.standings = standings;
+        this.statuses = statuses;
         this.activity = activity;
     }
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.BROKER_COMPACTION);
+        return ApiRange.ofExtension(ApiCatalog.BROKER_COMPACTION);
     }
 
     @Override
@@ -69,29 +69,29 @@ final class BrokerCompactionHandler implements ApiHandler {
         List<Log> logs = new ArrayList<>();
         for (Partition partition : partitions.all()) {
             boolean mayBeWanted = topic == null || partition.id().topic().equals(topic);
-            CompactionStanding standing = mayBeWanted ? standings.apply(partition) : null;
-            if (standing == null) {
+            LogCompactionStatus status = mayBeWanted ? statuses.apply(partition) : null;
+            if (status == null) {
                 continue;
             }
-            boolean isFailed = standing.failure() != null && logs.size() < FAILED_MAX;
+            boolean isFailed = status.failure() != null && logs.size() < FAILED_MAX;
             if (topic != null || isFailed) {
-                logs.add(log(partition, standing));
+                logs.add(log(partition, status));
             }
         }
         return logs;
     }
 
-    private static Log log(Partition partition, CompactionStanding standing) {
+    private static Log log(Partition partition, LogCompactionStatus status) {
         PartitionView view = partition.view();
         return new Log(
                 partition.id().topic(),
                 partition.id().partition(),
                 view != null && view.isLeader(),
-                standing.cleanOffset(),
-                standing.cleanBytes(),
-                standing.dirtyBytes(),
-                standing.compactedMs(),
-                standing.savedBytes(),
-                standing.failure());
+                status.cleanOffset(),
+                status.cleanBytes(),
+                status.dirtyBytes(),
+                status.compactedMs(),
+                status.savedBytes(),
+                status.failure());
     }
 }

@@ -38,14 +38,14 @@ import org.jspecify.annotations.Nullable;
 final class BrokerCountersHandler implements ApiHandler {
 
     private static final long DISKS_AGE_NS = 5_000_000_000L;
-    private static final long NOT_LED = -1;
+    private static final long NOT_LEADER = -1;
 
     private final Partitions partitions;
     private final Supplier<CompletableFuture<List<DirectoryUse>>> directories;
     private final Clock clock;
     private volatile @Nullable Disks disks;
 
-    private record Disks(CompletableFuture<List<Directory>> directories, long askedNs) {}
+    private record Disks(CompletableFuture<List<Directory>> directories, long queriedNs) {}
 
     /**
      * @param directories supplies the usage of the log directories
@@ -61,7 +61,7 @@ final class BrokerCountersHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.BROKER_COUNTERS);
+        return ApiRange.ofExtension(ApiCatalog.BROKER_COUNTERS);
     }
 
     @Override
@@ -78,7 +78,7 @@ final class BrokerCountersHandler implements ApiHandler {
     private CompletableFuture<List<Directory>> disks() {
         Disks known = disks;
         long nowNs = clock.nanoTime();
-        if (known == null || nowNs - known.askedNs >= DISKS_AGE_NS) {
+        if (known == null || nowNs - known.queriedNs >= DISKS_AGE_NS) {
             known =
                     new Disks(
                             directories
@@ -114,10 +114,10 @@ final class BrokerCountersHandler implements ApiHandler {
         // repeat.
         long stamp = 17;
         for (Partition partition : partitions.all()) {
-            stamp += 31 * sizeOfLed(partition) + 7L * partition.id().hashCode();
+            stamp += 31 * sizeIfLeader(partition) + 7L * partition.id().hashCode();
         }
         stamp = ((stamp * 31 + records) * 31 + bytesIn) * 31 + bytesOut;
-        stamp = stamp == BrokerCounters.NOTHING ? 1 : stamp;
+        stamp = stamp == BrokerCounters.NO_STAMP ? 1 : stamp;
         return new BrokerCounters(
                 clock.nanoTime() / 1_000_000,
                 stamp,
@@ -132,8 +132,8 @@ final class BrokerCountersHandler implements ApiHandler {
     private List<Topic> topics() {
         Map<String, Long> sizes = new HashMap<>();
         for (Partition partition : partitions.all()) {
-            long sizeBytes = sizeOfLed(partition);
-            if (sizeBytes != NOT_LED) {
+            long sizeBytes = sizeIfLeader(partition);
+            if (sizeBytes != NOT_LEADER) {
                 sizes.merge(partition.id().topic(), sizeBytes, Long::sum);
             }
         }
@@ -158,10 +158,10 @@ final class BrokerCountersHandler implements ApiHandler {
         return topics;
     }
 
-    private long sizeOfLed(Partition partition) {
+    private long sizeIfLeader(Partition partition) {
         PartitionView view = partition.view();
         boolean leads = view == null ? partitions.leads(partition.id()) : view.isLeader();
-        return leads ? partition.sizeBytes() : NOT_LED;
+        return leads ? partition.sizeBytes() : NOT_LEADER;
     }
 
     private CompletableFuture<List<Replica>> replicas(@Nullable String topic) {

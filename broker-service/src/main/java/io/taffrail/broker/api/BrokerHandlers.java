@@ -19,13 +19,13 @@ import io.taffrail.protocol.api.DescribeTopicPartitionsHandler;
 import io.taffrail.protocol.api.DescribeUserScramCredentialsHandler;
 import io.taffrail.protocol.api.FindCoordinatorHandler;
 import io.taffrail.protocol.api.ForwardingHandler;
-import io.taffrail.protocol.api.InitProducerIdHandler;
+import io.taffrail.protocol.api.IdempotentProducerIdHandler;
 import io.taffrail.protocol.api.ListConfigResourcesHandler;
 import io.taffrail.protocol.api.MetadataHandler;
 import io.taffrail.protocol.api.NoGroupsHandler;
 import io.taffrail.protocol.api.NoTransactionsHandler;
 import io.taffrail.protocol.api.NotCoordinatorHandler;
-import io.taffrail.protocol.api.ProducerIdBlock;
+import io.taffrail.protocol.api.ProducerIdAllocator;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.link.ControllerLink;
@@ -63,22 +63,22 @@ public final class BrokerHandlers {
             Clock clock,
             RandomGenerator random) {
         var handlers = new ArrayList<ApiHandler>();
-        var refusals = new RecentRefusals(clock);
+        var rejections = new RecentRejections(clock);
         handlers.add(
                 new ProduceHandler(
                         partitions,
                         link::image,
-                        refusals,
+                        rejections,
                         new ProducedTransactions(transactions::confirm)));
-        handlers.add(new WriteTxnMarkersHandler(partitions, clock, refusals));
-        handlers.add(new RefusedWritesHandler(refusals));
+        handlers.add(new WriteTxnMarkersHandler(partitions, clock, rejections));
+        handlers.add(new RejectedWritesHandler(rejections));
         handlers.add(new AppendIfHandler(partitions));
         var replicas = new ReadReplicas(nodeId, link::image, configs);
         handlers.add(new FetchHandler(partitions, replicas, throttle, clock, random));
         handlers.addAll(QueueHandlers.all(nodeId, queues));
         handlers.add(new ListOffsetsHandler(partitions));
         handlers.add(new OffsetForLeaderEpochHandler(partitions));
-        handlers.add(new InitProducerIdHandler(new ProducerIdBlock(nodeId, link)));
+        handlers.add(new IdempotentProducerIdHandler(new ProducerIdAllocator(nodeId, link)));
         handlers.add(new DeleteRecordsHandler(partitions, link::image));
         handlers.add(new DescribeLogDirsHandler(store));
         handlers.add(new StrayLogsHandler(store, partitions));
@@ -86,7 +86,7 @@ public final class BrokerHandlers {
         handlers.add(new BrokerCountersHandler(partitions, store::directories, clock));
         handlers.add(new BrokerStatsHandler(partitions, requests));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));
-        handlers.add(new PartitionStandingHandler(partitions));
+        handlers.add(new PartitionStatusHandler(partitions));
         var creation = new TopicCreation(link);
         handlers.add(new MetadataHandler(link::image, configs, creation));
         handlers.add(new FindCoordinatorHandler(link::image, creation));

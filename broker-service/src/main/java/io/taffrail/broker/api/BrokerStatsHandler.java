@@ -29,7 +29,7 @@ final class BrokerStatsHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.BROKER_STATS);
+        return ApiRange.ofExtension(ApiCatalog.BROKER_STATS);
     }
 
     @Override

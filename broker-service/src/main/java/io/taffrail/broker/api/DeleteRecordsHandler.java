@@ -55,22 +55,22 @@ final class DeleteRecordsHandler implements ApiHandler {
                 new DeleteRecordsResponseData()
                         .setTopics(
                                 new DeleteRecordsTopicResultCollection(capacity(request.topics())));
-        List<CompletableFuture<?>> answers = new ArrayList<>();
+        List<CompletableFuture<?>> results = new ArrayList<>();
         for (DeleteRecordsTopic topic : request.topics()) {
-            var answered = new DeleteRecordsTopicResult().setName(topic.name());
-            answered.setPartitions(
+            var topicResult = new DeleteRecordsTopicResult().setName(topic.name());
+            topicResult.setPartitions(
                     new DeleteRecordsPartitionResultCollection(capacity(topic.partitions())));
-            response.topics().add(answered);
-            for (DeleteRecordsPartition asked : topic.partitions()) {
-                var answer =
+            response.topics().add(topicResult);
+            for (DeleteRecordsPartition requested : topic.partitions()) {
+                var result =
                         new DeleteRecordsPartitionResult()
-                                .setPartitionIndex(asked.partitionIndex())
+                                .setPartitionIndex(requested.partitionIndex())
                                 .setLowWatermark(UNKNOWN);
-                answered.partitions().add(answer);
-                answers.add(delete(answer, topic.name(), asked, request.timeoutMs()));
+                topicResult.partitions().add(result);
+                results.add(delete(result, topic.name(), requested, request.timeoutMs()));
             }
         }
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, failure) -> exchange.respond(response));
     }
 
@@ -83,28 +83,29 @@ final class DeleteRecordsHandler implements ApiHandler {
     }
 
     private CompletableFuture<?> delete(
-            DeleteRecordsPartitionResult answer,
+            DeleteRecordsPartitionResult result,
             String topic,
-            DeleteRecordsPartition asked,
+            DeleteRecordsPartition requested,
             int timeoutMs) {
-        Partition partition = partitions.find(topic, asked.partitionIndex());
+        Partition partition = partitions.find(topic, requested.partitionIndex());
         if (partition == null) {
-            answer.setErrorCode(ErrorTable.code(partitions.absence(topic, asked.partitionIndex())));
+            result.setErrorCode(
+                    ErrorTable.code(partitions.notFoundError(topic, requested.partitionIndex())));
             return CompletableFuture.completedFuture(null);
         }
         TopicImage image = images.get().topic(topic);
         if (StateTopics.contains(topic) || (image != null && image.internal())) {
-            answer.setErrorCode(ErrorTable.code(ErrorCode.INVALID_TOPIC_EXCEPTION));
+            result.setErrorCode(ErrorTable.code(ErrorCode.INVALID_TOPIC_EXCEPTION));
             return CompletableFuture.completedFuture(null);
         }
         return partition
-                .deleteRecordsBefore(asked.offset(), timeoutMs)
+                .deleteRecordsBefore(requested.offset(), timeoutMs)
                 .thenAccept(outcome -> {
                     switch (outcome) {
                         case RecordsDeleted.Done done ->
-                                answer.setLowWatermark(done.logStartOffset());
-                        case RecordsDeleted.Not not ->
-                                answer.setErrorCode(ErrorTable.code(not.rejected().reason()));
+                                result.setLowWatermark(done.logStartOffset());
+                        case RecordsDeleted.Failed not ->
+                                result.setErrorCode(ErrorTable.code(not.rejected().reason()));
                     }
                 });
     }

@@ -39,7 +39,7 @@ final class DescribeLogDirsHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(DescribeLogDirsRequestData.class);
-        Predicate<PartitionId> isAsked = asked(request);
+        Predicate<PartitionId> isRequested = requested(request);
         store.directories()
                 .whenComplete((directories, failure) -> {
                     var response = new DescribeLogDirsResponseData();
@@ -47,25 +47,25 @@ final class DescribeLogDirsHandler implements ApiHandler {
                         response.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
                     } else {
                         for (DirectoryUse use : directories) {
-                            response.results().add(describe(use, isAsked));
+                            response.results().add(describe(use, isRequested));
                         }
                     }
                     exchange.respond(response);
                 });
     }
 
-    private static Predicate<PartitionId> asked(DescribeLogDirsRequestData request) {
+    private static Predicate<PartitionId> requested(DescribeLogDirsRequestData request) {
         if (request.topics() == null) {
             return id -> true;
         }
-        Map<String, Set<Integer>> asked = new LinkedHashMap<>();
+        Map<String, Set<Integer>> requested = new LinkedHashMap<>();
         request.topics()
-                .forEach(topic -> asked.put(topic.topic(), new HashSet<>(topic.partitions())));
-        return id -> asked.getOrDefault(id.topic(), Set.of()).contains(id.partition());
+                .forEach(topic -> requested.put(topic.topic(), new HashSet<>(topic.partitions())));
+        return id -> requested.getOrDefault(id.topic(), Set.of()).contains(id.partition());
     }
 
     private static DescribeLogDirsResult describe(
-            DirectoryUse use, Predicate<PartitionId> isAsked) {
+            DirectoryUse use, Predicate<PartitionId> isRequested) {
         var result =
                 new DescribeLogDirsResult()
                         .setLogDir(use.path())
@@ -76,7 +76,7 @@ final class DescribeLogDirsHandler implements ApiHandler {
         }
         Map<String, DescribeLogDirsTopic> topics = new LinkedHashMap<>();
         for (LogSize log : use.logs()) {
-            if (isAsked.test(log.id())) {
+            if (isRequested.test(log.id())) {
                 topics.computeIfAbsent(
                                 log.id().topic(), name -> new DescribeLogDirsTopic().setName(name))
                         .partitions()

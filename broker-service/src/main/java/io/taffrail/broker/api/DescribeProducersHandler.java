@@ -43,24 +43,25 @@ final class DescribeProducersHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(DescribeProducersRequestData.class);
         var response = new DescribeProducersResponseData();
-        List<CompletableFuture<?>> answers = new ArrayList<>();
+        List<CompletableFuture<?>> results = new ArrayList<>();
         for (TopicRequest topic : request.topics()) {
-            var answered = new TopicResponse().setName(topic.name());
-            response.topics().add(answered);
+            var topicResponse = new TopicResponse().setName(topic.name());
+            response.topics().add(topicResponse);
             for (int index : topic.partitionIndexes()) {
-                var answer = new PartitionResponse().setPartitionIndex(index);
-                answered.partitions().add(answer);
-                answers.add(describe(answer, topic.name(), index));
+                var partitionResponse = new PartitionResponse().setPartitionIndex(index);
+                topicResponse.partitions().add(partitionResponse);
+                results.add(describe(partitionResponse, topic.name(), index));
             }
         }
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, failure) -> exchange.respond(response));
     }
 
-    private CompletableFuture<?> describe(PartitionResponse answer, String topic, int index) {
+    private CompletableFuture<?> describe(
+            PartitionResponse partitionResponse, String topic, int index) {
         Partition partition = partitions.find(topic, index);
         if (partition == null) {
-            answer.setErrorCode(ErrorTable.code(partitions.absence(topic, index)));
+            partitionResponse.setErrorCode(ErrorTable.code(partitions.notFoundError(topic, index)));
             return CompletableFuture.completedFuture(null);
         }
         return partition
@@ -68,12 +69,12 @@ final class DescribeProducersHandler implements ApiHandler {
                 .handle((producers, failure) -> {
                     PartitionView view = partition.view();
                     if (failure != null) {
-                        answer.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
+                        partitionResponse.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
                     } else if (view == null || !view.isLeader()) {
-                        answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+                        partitionResponse.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
                     } else {
-                        producers.forEach(
-                                producer -> answer.activeProducers().add(state(producer)));
+                        producers.forEach(producer ->
+                                partitionResponse.activeProducers().add(state(producer)));
                     }
                     return null;
                 });

@@ -7,7 +7,7 @@ import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Fetch 4–18 (KIP-74 size limits, KIP-227 sessions, KIP-320 epochs, KIP-392 follower fetching,
- * KIP-516 topic IDs). Resolves the requested partitions; {@link Fetching} then responds,
+ * KIP-516 topic IDs). Resolves the requested partitions; {@link FetchOperation} then responds,
  * immediately or when enough data is available.
  */
 final class FetchHandler implements ApiHandler {
@@ -80,12 +80,12 @@ final class FetchHandler implements ApiHandler {
             exchange.interruptEarlier();
         }
         boolean byId = exchange.version() >= TOPIC_IDS_FROM;
-        Map<Key, FetchPartition> asked = asked(request, byId);
+        Map<Key, FetchPartition> requested = requested(request, byId);
         FetchSessions.Lookup lookup =
                 sessions.begin(
                         request.sessionId(),
                         request.sessionEpoch(),
-                        asked,
+                        requested,
                         forgotten(request, byId),
                         isFollower,
                         byId);
@@ -97,23 +97,24 @@ final class FetchHandler implements ApiHandler {
             EventExecutor loop = exchange.executor();
             sessions.scheduleExpiry((task, ms) -> loop.schedule(task, ms, TimeUnit.MILLISECONDS));
         }
-        new Fetching(exchange, request, asked, lookup, partitions, replicas, throttle, clock)
+        new FetchOperation(
+                        exchange, request, requested, lookup, partitions, replicas, throttle, clock)
                 .begin();
     }
 
-    private static Map<Key, FetchPartition> asked(FetchRequestData request, boolean byId) {
-        Map<Key, FetchPartition> asked = new LinkedHashMap<>();
+    private static Map<Key, FetchPartition> requested(FetchRequestData request, boolean byId) {
+        Map<Key, FetchPartition> requested = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
-                asked.put(
+                requested.put(
                         new Key(
                                 byId ? "" : topic.topic(),
-                                byId ? Ids.java(topic.topicId()) : null,
+                                byId ? WireIds.java(topic.topicId()) : null,
                                 partition.partition()),
                         partition);
             }
         }
-        return asked;
+        return requested;
     }
 
     private static List<Key> forgotten(FetchRequestData request, boolean byId) {
@@ -123,7 +124,7 @@ final class FetchHandler implements ApiHandler {
                 forgotten.add(
                         new Key(
                                 byId ? "" : topic.topic(),
-                                byId ? Ids.java(topic.topicId()) : null,
+                                byId ? WireIds.java(topic.topicId()) : null,
                                 partition));
             }
         }

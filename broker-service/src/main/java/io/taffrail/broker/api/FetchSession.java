@@ -35,22 +35,22 @@ final class FetchSession {
     /** The client's fetch position, and the offsets last sent to it. */
     final class Position {
         final Key key;
-        FetchPartition asked;
+        FetchPartition requested;
 
         // Whether the follower's position has been reported to the partition; an error can delay
         // this.
-        boolean isCounted;
+        boolean isReported;
 
         private volatile @Nullable Partition watched;
-        private long toldHighWatermark = -1;
-        private long toldLogStartOffset = -1;
+        private long sentHighWatermark = -1;
+        private long sentLogStartOffset = -1;
         private final GrowthWatch records = new GrowthWatch(() -> onGrown(this, true));
         private final GrowthWatch highWatermark =
                 new GrowthWatch(() -> onGrown(this, hasReaders()));
 
-        Position(Key key, FetchPartition asked) {
+        Position(Key key, FetchPartition requested) {
             this.key = key;
-            this.asked = asked;
+            this.requested = requested;
         }
 
         /** Subscribes to the partition's growth. Call before reading. */
@@ -60,43 +60,43 @@ final class FetchSession {
             }
             watched = partition;
             if (isReplica) {
-                records.keepAt(partition.pendingReplicaFetches());
-                highWatermark.keepAt(partition.pendingFetches());
+                records.register(partition.pendingReplicaFetches());
+                highWatermark.register(partition.pendingFetches());
             } else {
-                records.keepAt(partition.pendingFetches());
+                records.register(partition.pendingFetches());
             }
         }
 
         private boolean hasReaders() {
             Partition partition = watched;
-            return partition != null && partition.pendingReplicaFetches().doHaveReaders();
+            return partition != null && partition.pendingReplicaFetches().hasReaders();
         }
 
         /** Whether the data contains anything that the client has not been sent. */
-        boolean isNews(PartitionData data) {
+        boolean hasUpdate(PartitionData data) {
             return data.errorCode() != Errors.NONE.code()
                     || data.records().sizeInBytes() > 0
                     || data.divergingEpoch().epoch() >= 0
                     || data.preferredReadReplica() >= 0
-                    || data.highWatermark() != toldHighWatermark
-                    || data.logStartOffset() != toldLogStartOffset;
+                    || data.highWatermark() != sentHighWatermark
+                    || data.logStartOffset() != sentLogStartOffset;
         }
 
         /** Records that the data has been sent to the client. */
-        void tell(PartitionData data) {
+        void markSent(PartitionData data) {
             // An error is repeated until the client has handled it.
             boolean isError = data.errorCode() != Errors.NONE.code();
-            toldHighWatermark = isError ? -1 : data.highWatermark();
-            toldLogStartOffset = data.logStartOffset();
-            if (data.records().sizeInBytes() > 0 && toLookAt.remove(key) != null) {
+            sentHighWatermark = isError ? -1 : data.highWatermark();
+            sentLogStartOffset = data.logStartOffset();
+            if (data.records().sizeInBytes() > 0 && toCheck.remove(key) != null) {
                 // Move a served partition to the end, so that every partition gets its turn.
-                toLookAt.put(key, this);
+                toCheck.put(key, this);
             }
         }
 
-        private void leave() {
-            records.leave();
-            highWatermark.leave();
+        private void unwatch() {
+            records.unregister();
+            highWatermark.unregister();
         }
     }
 
@@ -106,10 +106,10 @@ final class FetchSession {
     private final int id;
     private final boolean usesTopicIds;
     private final Map<Key, Position> positions = new LinkedHashMap<>();
-    private final Map<Key, Position> toLookAt = new LinkedHashMap<>();
+    private final Map<Key, Position> toCheck = new LinkedHashMap<>();
     private final ConcurrentLinkedQueue<Position> grown = new ConcurrentLinkedQueue<>();
     private final AtomicReference<@Nullable Runnable> waiter = new AtomicReference<>();
-    private @Nullable Access rights;
+    private @Nullable Access permissions;
     private int nextEpoch = 1;
     private long usedMs;
     private boolean isClosed;
@@ -144,18 +144,18 @@ final class FetchSession {
     }
 
     void update(Map<Key, FetchPartition> changed, List<Key> forgotten) {
-        changed.forEach((key, asked) -> {
+        changed.forEach((key, requested) -> {
             heapBytes += positions.containsKey(key) ? 0 : heapBytes(key);
-            Position position = positions.computeIfAbsent(key, k -> new Position(k, asked));
-            position.asked = asked;
-            position.isCounted = false;
-            toLookAt.put(key, position);
+            Position position = positions.computeIfAbsent(key, k -> new Position(k, requested));
+            position.requested = requested;
+            position.isReported = false;
+            toCheck.put(key, position);
         });
         for (Key key : forgotten) {
             Position gone = positions.remove(key);
-            toLookAt.remove(key);
+            toCheck.remove(key);
             if (gone != null) {
-                gone.leave();
+                gone.unwatch();
                 heapBytes -= heapBytes(key);
             }
         }
@@ -166,10 +166,10 @@ final class FetchSession {
      * for a partition that it may no longer read even if that partition is idle.
      */
     void readWith(Access access) {
-        if (rights != null && rights != access) {
-            toLookAt.putAll(positions);
+        if (permissions != null && permissions != access) {
+            toCheck.putAll(positions);
         }
-        rights = access;
+        permissions = access;
     }
 
     static long heapBytes(Key key) {
@@ -185,9 +185,9 @@ final class FetchSession {
     }
 
     /** The partitions that may have data, least recently served first. */
-    List<Position> toLookAt() {
+    List<Position> toCheck() {
         takeGrown();
-        return List.copyOf(toLookAt.values());
+        return List.copyOf(toCheck.values());
     }
 
     /** Returns the partitions that have grown since the last call, and marks them for checking. */
@@ -195,7 +195,7 @@ final class FetchSession {
         List<Position> taken = new ArrayList<>();
         for (Position each = grown.poll(); each != null; each = grown.poll()) {
             if (positions.get(each.key) == each) {
-                toLookAt.put(each.key, each);
+                toCheck.put(each.key, each);
                 taken.add(each);
             }
         }
@@ -203,8 +203,8 @@ final class FetchSession {
     }
 
     /** Stops checking a partition that has nothing new, until it grows. */
-    void rest(Position position) {
-        toLookAt.remove(position.key);
+    void markIdle(Position position) {
+        toCheck.remove(position.key);
     }
 
     /**
@@ -215,7 +215,7 @@ final class FetchSession {
     }
 
     /** Unregisters that request's callback, unless another request has replaced it. */
-    void wakeNoMore(Runnable woken) {
+    void cancelWake(Runnable woken) {
         waiter.compareAndSet(woken, null);
     }
 
@@ -230,6 +230,6 @@ final class FetchSession {
     /** Releases the watches; no request uses the session afterwards. */
     void close() {
         isClosed = true;
-        positions.values().forEach(Position::leave);
+        positions.values().forEach(Position::unwatch);
     }
 }

@@ -43,6 +43,7 @@ final class FetchSessions {
     /**
      * The result of a session lookup: an error, a session, or neither for a full fetch without a
      * session.
+     *
      * @param incremental whether only changes are returned
      */
     record Lookup(Errors error, @Nullable FetchSession session, boolean incremental) {}
@@ -57,7 +58,7 @@ final class FetchSessions {
     synchronized Lookup begin(
             int sessionId,
             int epoch,
-            Map<Key, FetchPartition> asked,
+            Map<Key, FetchPartition> requested,
             List<Key> forgotten,
             boolean isFollower,
             boolean usesTopicIds) {
@@ -66,7 +67,7 @@ final class FetchSessions {
             close(sessionId);
             return new Lookup(
                     Errors.NONE,
-                    epoch == INITIAL_EPOCH ? create(asked, isFollower, usesTopicIds) : null,
+                    epoch == INITIAL_EPOCH ? create(requested, isFollower, usesTopicIds) : null,
                     false);
         }
         FetchSession session = sessions.get(sessionId);
@@ -83,7 +84,7 @@ final class FetchSessions {
         long grownBytes;
         synchronized (session) {
             session.advance(clock.nowMs());
-            grownBytes = update(session, asked, forgotten);
+            grownBytes = update(session, requested, forgotten);
         }
         if (grownBytes > 0 && !makeRoom(0, 0, isFollower) && !isFollower) {
             close(sessionId);
@@ -92,16 +93,17 @@ final class FetchSessions {
         return new Lookup(Errors.NONE, session, true);
     }
 
-    private long update(FetchSession session, Map<Key, FetchPartition> asked, List<Key> forgotten) {
+    private long update(
+            FetchSession session, Map<Key, FetchPartition> requested, List<Key> forgotten) {
         long before = session.heapBytes();
-        session.update(asked, forgotten);
+        session.update(requested, forgotten);
         memory.add(session.heapBytes() - before);
         return session.heapBytes() - before;
     }
 
     private @Nullable FetchSession create(
-            Map<Key, FetchPartition> asked, boolean isFollower, boolean usesTopicIds) {
-        long bytes = asked.keySet().stream().mapToLong(FetchSession::heapBytes).sum();
+            Map<Key, FetchPartition> requested, boolean isFollower, boolean usesTopicIds) {
+        long bytes = requested.keySet().stream().mapToLong(FetchSession::heapBytes).sum();
         boolean hasRoom = makeRoom(1, bytes, isFollower);
         if (!hasRoom
                 && (!isFollower
@@ -118,7 +120,7 @@ final class FetchSessions {
         if (isFollower) {
             ofFollowers.add(id);
         }
-        update(session, asked, List.of());
+        update(session, requested, List.of());
         return session;
     }
 
@@ -143,6 +145,7 @@ final class FetchSessions {
 
     /**
      * Expires the current sessions even if no more requests arrive.
+     *
      * @param timer runs a task after the given number of milliseconds
      */
     synchronized void scheduleExpiry(ObjLongConsumer<Runnable> timer) {

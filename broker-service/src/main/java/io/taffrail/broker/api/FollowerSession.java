@@ -1,9 +1,9 @@
 package io.taffrail.broker.api;
 
+import io.taffrail.broker.link.LeaderSource.FetchTarget;
 import io.taffrail.broker.link.LeaderSource.Round;
-import io.taffrail.broker.link.LeaderSource.Wanted;
 import io.taffrail.broker.partition.PartitionId;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
@@ -25,7 +25,7 @@ final class FollowerSession {
     private static final int NONE = 0;
     private static final int FIRST_EPOCH = 0;
 
-    private final Map<PartitionId, Wanted> told = new HashMap<>();
+    private final Map<PartitionId, FetchTarget> sent = new HashMap<>();
     private final Map<WireKey, PartitionId> byWire = new HashMap<>();
     private int id = NONE;
     private int epoch = FIRST_EPOCH;
@@ -33,7 +33,7 @@ final class FollowerSession {
     private record WireKey(Uuid topicId, int partition) {}
 
     /** Makes the next request a full fetch, because the leader's session state is uncertain. */
-    void startOver() {
+    void reset() {
         // Keep the session ID, so that the leader can drop the old session.
         epoch = FIRST_EPOCH;
     }
@@ -42,27 +42,29 @@ final class FollowerSession {
     void fill(FetchRequestData request, Round round, int partitionBytesMax) {
         request.setSessionId(id).setSessionEpoch(epoch);
         if (epoch == FIRST_EPOCH) {
-            told.clear();
+            sent.clear();
             byWire.clear();
-            round.all().forEach((each, want) -> tell(request, each, want, partitionBytesMax));
+            round.all()
+                    .forEach((each, want) -> addPartition(request, each, want, partitionBytesMax));
             return;
         }
         round.changed()
                 .forEach((each, want) -> {
-                    if (!want.equals(told.get(each))) {
-                        tell(request, each, want, partitionBytesMax);
+                    if (!want.equals(sent.get(each))) {
+                        addPartition(request, each, want, partitionBytesMax);
                     }
                 });
         for (PartitionId each : round.paused()) {
-            if (told.remove(each) != null) {
+            if (sent.remove(each) != null) {
                 forget(request, each);
             }
         }
     }
 
-    private void tell(FetchRequestData request, PartitionId each, Wanted want, int bytesMax) {
-        told.put(each, want);
-        Uuid topicId = Ids.wire(each.topicId());
+    private void addPartition(
+            FetchRequestData request, PartitionId each, FetchTarget want, int bytesMax) {
+        sent.put(each, want);
+        Uuid topicId = WireIds.wire(each.topicId());
         byWire.put(new WireKey(topicId, each.partition()), each);
         var topics = request.topics();
         var last = topics.isEmpty() ? null : topics.getLast();
@@ -83,7 +85,7 @@ final class FollowerSession {
     }
 
     private void forget(FetchRequestData request, PartitionId gone) {
-        Uuid topicId = Ids.wire(gone.topicId());
+        Uuid topicId = WireIds.wire(gone.topicId());
         byWire.remove(new WireKey(topicId, gone.partition()));
         var topic = new FetchRequestData.ForgottenTopic();
         topic.setTopic(gone.topic()).setTopicId(topicId).partitions().add(gone.partition());
@@ -92,20 +94,20 @@ final class FollowerSession {
 
     /**
      * @return whether the response is valid; if not, the session has ended and the next request
-     * starts a new one
+     *     starts a new one
      */
     boolean accept(FetchResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
             if (response.errorCode() == Errors.FETCH_SESSION_ID_NOT_FOUND.code()) {
                 id = NONE;
             }
-            startOver();
+            reset();
             return false;
         }
         id = response.sessionId();
         if (id == NONE) {
             // The leader has no room for a session, or has just closed this one.
-            startOver();
+            reset();
         } else {
             epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         }
@@ -113,7 +115,7 @@ final class FollowerSession {
     }
 
     /** The partition that a response refers to, or null if it was not requested. */
-    @Nullable PartitionId asked(Uuid topicId, int partition) {
+    @Nullable PartitionId requested(Uuid topicId, int partition) {
         return byWire.get(new WireKey(topicId, partition));
     }
 }

@@ -23,13 +23,13 @@ final class GrowthWatch {
     }
 
     /** Registers unless already registered. Call before the read that may find nothing. */
-    void keepAt(PendingFetches waiting) {
+    void register(PendingFetches waiting) {
         if (at.compareAndSet(null, waiting)) {
             waiting.add(wake);
         }
     }
 
-    void leave() {
+    void unregister() {
         PendingFetches waiting = at.getAndSet(null);
         if (waiting != null) {
             waiting.remove(wake);

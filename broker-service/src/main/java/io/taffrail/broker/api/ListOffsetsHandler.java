@@ -61,48 +61,49 @@ final class ListOffsetsHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(ListOffsetsRequestData.class);
         var response = new ListOffsetsResponseData();
-        List<CompletableFuture<?>> answers = new ArrayList<>();
+        List<CompletableFuture<?>> results = new ArrayList<>();
         for (ListOffsetsTopic topic : request.topics()) {
-            var answered = new ListOffsetsTopicResponse().setName(topic.name());
-            response.topics().add(answered);
-            for (ListOffsetsPartition asked : topic.partitions()) {
-                var answer = unknown(asked);
-                answered.partitions().add(answer);
-                answers.add(
+            var topicResponse = new ListOffsetsTopicResponse().setName(topic.name());
+            response.topics().add(topicResponse);
+            for (ListOffsetsPartition requested : topic.partitions()) {
+                var partitionResponse = unknown(requested);
+                topicResponse.partitions().add(partitionResponse);
+                results.add(
                         fill(
-                                answer,
+                                partitionResponse,
                                 topic.name(),
-                                asked,
+                                requested,
                                 request.isolationLevel(),
                                 exchange.version()));
             }
         }
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, failure) -> exchange.respond(response));
     }
 
-    private static ListOffsetsPartitionResponse unknown(ListOffsetsPartition asked) {
+    private static ListOffsetsPartitionResponse unknown(ListOffsetsPartition requested) {
         return new ListOffsetsPartitionResponse()
-                .setPartitionIndex(asked.partitionIndex())
+                .setPartitionIndex(requested.partitionIndex())
                 .setOffset(UNKNOWN)
                 .setTimestamp(UNKNOWN)
                 .setLeaderEpoch(-1);
     }
 
     private CompletableFuture<?> fill(
-            ListOffsetsPartitionResponse answer,
+            ListOffsetsPartitionResponse partitionResponse,
             String topic,
-            ListOffsetsPartition asked,
+            ListOffsetsPartition requested,
             byte isolationLevel,
             short version) {
-        Partition partition = partitions.find(topic, asked.partitionIndex());
+        Partition partition = partitions.find(topic, requested.partitionIndex());
         if (partition == null) {
-            answer.setErrorCode(ErrorTable.code(partitions.absence(topic, asked.partitionIndex())));
+            partitionResponse.setErrorCode(
+                    ErrorTable.code(partitions.notFoundError(topic, requested.partitionIndex())));
             return CompletableFuture.completedFuture(null);
         }
         // A coordinator takes this response as proof that it has not been replaced.
         if (CoordinatedTopics.contains(topic) && partitions.mayHaveMissedElection(partition)) {
-            answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+            partitionResponse.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
             return CompletableFuture.completedFuture(null);
         }
         return partition
@@ -111,70 +112,79 @@ final class ListOffsetsHandler implements ApiHandler {
                     Errors error =
                             failure != null
                                     ? Errors.KAFKA_STORAGE_ERROR
-                                    : fill(answer, partition, view, asked, isolationLevel);
-                    answer.setErrorCode(asKnownIn(version, error).code());
+                                    : fill(
+                                            partitionResponse,
+                                            partition,
+                                            view,
+                                            requested,
+                                            isolationLevel);
+                    partitionResponse.setErrorCode(errorForVersion(version, error).code());
                     if (version < LEADER_EPOCHS_FROM) {
-                        answer.setLeaderEpoch(-1);
+                        partitionResponse.setLeaderEpoch(-1);
                     }
                     return null;
                 });
     }
 
     /** Both errors are retriable, but older clients know only the older code. */
-    private static Errors asKnownIn(short version, Errors error) {
+    private static Errors errorForVersion(short version, Errors error) {
         return error == Errors.OFFSET_NOT_AVAILABLE && version < NOT_AVAILABLE_FROM
                 ? Errors.LEADER_NOT_AVAILABLE
                 : error;
     }
 
     private static Errors fill(
-            ListOffsetsPartitionResponse answer,
+            ListOffsetsPartitionResponse partitionResponse,
             Partition partition,
             PartitionView view,
-            ListOffsetsPartition asked,
+            ListOffsetsPartition requested,
             byte isolationLevel) {
-        Errors standing = PartitionRead.standing(view, asked.currentLeaderEpoch());
-        if (standing != Errors.NONE) {
-            return standing;
+        Errors leaderError = PartitionRead.checkLeader(view, requested.currentLeaderEpoch());
+        if (leaderError != Errors.NONE) {
+            return leaderError;
         }
         LogView log = view.log();
         long latest =
                 isolationLevel == READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
         try {
-            long asks = asked.timestamp();
-            if (!view.isSettled() && asks != EARLIEST && asks != EARLIEST_LOCAL) {
+            long timestamp = requested.timestamp();
+            if (!view.isSettled() && timestamp != EARLIEST && timestamp != EARLIEST_LOCAL) {
                 // A previous leader may have exposed more, and the end offset must not appear to
                 // decrease.
                 return Errors.OFFSET_NOT_AVAILABLE;
             }
-            if (asks == LATEST) {
-                offset(answer, log, latest);
-            } else if (asks == EARLIEST || asks == EARLIEST_LOCAL) {
-                offset(answer, log, log.logStartOffset());
-            } else if (asks == MAX_TIMESTAMP) {
-                found(answer, log.maxTimestamp(), latest);
-            } else if (asks >= 0) {
-                found(answer, log.lookupByTimestamp(asks), latest);
-            } else if (asks != LATEST_TIERED && asks != EARLIEST_PENDING_UPLOAD) {
+            if (timestamp == LATEST) {
+                offset(partitionResponse, log, latest);
+            } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
+                offset(partitionResponse, log, log.logStartOffset());
+            } else if (timestamp == MAX_TIMESTAMP) {
+                found(partitionResponse, log.maxTimestamp(), latest);
+            } else if (timestamp >= 0) {
+                found(partitionResponse, log.lookupByTimestamp(timestamp), latest);
+            } else if (timestamp != LATEST_TIERED && timestamp != EARLIEST_PENDING_UPLOAD) {
                 return Errors.UNSUPPORTED_VERSION;
             }
             return Errors.NONE;
         } catch (IOException e) {
-            LOG.error("cannot look up {} in {}", asked.timestamp(), partition.id(), e);
+            LOG.error("cannot look up {} in {}", requested.timestamp(), partition.id(), e);
             partition.onUnreadable(e);
             return Errors.KAFKA_STORAGE_ERROR;
         }
     }
 
-    private static void offset(ListOffsetsPartitionResponse answer, LogView log, long offset) {
-        answer.setOffset(offset).setLeaderEpoch(log.leaderEpochs().epochOf(offset));
+    private static void offset(
+            ListOffsetsPartitionResponse partitionResponse, LogView log, long offset) {
+        partitionResponse.setOffset(offset).setLeaderEpoch(log.leaderEpochs().epochOf(offset));
     }
 
     /** A record that is not replicated yet is invisible to consumers. */
     private static void found(
-            ListOffsetsPartitionResponse answer, @Nullable TimestampOffset found, long latest) {
+            ListOffsetsPartitionResponse partitionResponse,
+            @Nullable TimestampOffset found,
+            long latest) {
         if (found != null && found.offset() < latest) {
-            answer.setOffset(found.offset())
+            partitionResponse
+                    .setOffset(found.offset())
                     .setTimestamp(found.timestamp())
                     .setLeaderEpoch(found.leaderEpoch());
         }

@@ -39,25 +39,26 @@ final class OffsetForLeaderEpochHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(OffsetForLeaderEpochRequestData.class);
         var response = new OffsetForLeaderEpochResponseData();
-        List<CompletableFuture<?>> answers = new ArrayList<>();
+        List<CompletableFuture<?>> results = new ArrayList<>();
         for (OffsetForLeaderTopic topic : request.topics()) {
-            var answered = new OffsetForLeaderTopicResult().setTopic(topic.topic());
-            response.topics().add(answered);
-            for (OffsetForLeaderPartition asked : topic.partitions()) {
-                var answer = new EpochEndOffset().setPartition(asked.partition());
-                answered.partitions().add(answer);
-                answers.add(fill(answer, topic.topic(), asked));
+            var topicResult = new OffsetForLeaderTopicResult().setTopic(topic.topic());
+            response.topics().add(topicResult);
+            for (OffsetForLeaderPartition requested : topic.partitions()) {
+                var result = new EpochEndOffset().setPartition(requested.partition());
+                topicResult.partitions().add(result);
+                results.add(fill(result, topic.topic(), requested));
             }
         }
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, failure) -> exchange.respond(response));
     }
 
     private CompletableFuture<?> fill(
-            EpochEndOffset answer, String topic, OffsetForLeaderPartition asked) {
-        Partition partition = partitions.find(topic, asked.partition());
+            EpochEndOffset result, String topic, OffsetForLeaderPartition requested) {
+        Partition partition = partitions.find(topic, requested.partition());
         if (partition == null) {
-            answer.setErrorCode(ErrorTable.code(partitions.absence(topic, asked.partition())));
+            result.setErrorCode(
+                    ErrorTable.code(partitions.notFoundError(topic, requested.partition())));
             return CompletableFuture.completedFuture(null);
         }
         return partition
@@ -66,22 +67,22 @@ final class OffsetForLeaderEpochHandler implements ApiHandler {
                     Errors error =
                             failure != null
                                     ? Errors.KAFKA_STORAGE_ERROR
-                                    : fill(answer, view, asked);
-                    answer.setErrorCode(error.code());
+                                    : fill(result, view, requested);
+                    result.setErrorCode(error.code());
                     return null;
                 });
     }
 
     private static Errors fill(
-            EpochEndOffset answer, PartitionView view, OffsetForLeaderPartition asked) {
-        Errors standing = PartitionRead.standing(view, asked.currentLeaderEpoch());
-        if (standing == Errors.NONE) {
+            EpochEndOffset result, PartitionView view, OffsetForLeaderPartition requested) {
+        Errors leaderError = PartitionRead.checkLeader(view, requested.currentLeaderEpoch());
+        if (leaderError == Errors.NONE) {
             // Use the log end offset: after an election, the high watermark may be behind what a
             // consumer has read. The consumer would conclude that the log was truncated, and
             // rewind.
-            var end = view.log().endOffsetFor(asked.leaderEpoch());
-            answer.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
+            var end = view.log().endOffsetFor(requested.leaderEpoch());
+            result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
         }
-        return standing;
+        return leaderError;
     }
 }

@@ -8,7 +8,7 @@ import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.ReplicaRead;
 import io.taffrail.broker.partition.ReplicaRead.Agrees;
 import io.taffrail.broker.partition.ReplicaRead.Diverges;
-import io.taffrail.broker.partition.ReplicaRead.Refused;
+import io.taffrail.broker.partition.ReplicaRead.Rejected;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.EpochComparison;
 import io.taffrail.broker.storage.DamagedLogException;
@@ -57,14 +57,14 @@ final class PartitionRead {
      * @param onAgreed called if a follower's log matches the leader's up to its fetch offset
      */
     PartitionData read(
-            FetchPartition asked,
+            FetchPartition requested,
             @Nullable Partition partition,
             Errors missing,
             int maxBytes,
             boolean minOneBatch,
-            Reader by,
+            Reader reader,
             BiConsumer<Partition, PartitionView> onAgreed) {
-        var data = empty(asked);
+        var data = empty(requested);
         availableBytes = 0;
         if (partition == null) {
             return data.setErrorCode(missing.code());
@@ -76,11 +76,12 @@ final class PartitionRead {
             var assigned = partitions.imageOf(partition.id());
             return assigned == null || assigned.hasLeader()
                     ? data
-                    : refuse(data, partition, Errors.NOT_LEADER_OR_FOLLOWER);
+                    : reject(data, partition, Errors.NOT_LEADER_OR_FOLLOWER);
         }
-        return by.isReplica()
-                ? forReplica(data, partition, view, asked, maxBytes, minOneBatch, by, onAgreed)
-                : forConsumer(data, partition, view, asked, maxBytes, minOneBatch, by);
+        return reader.isReplica()
+                ? forReplica(
+                        data, partition, view, requested, maxBytes, minOneBatch, reader, onAgreed)
+                : forConsumer(data, partition, view, requested, maxBytes, minOneBatch, reader);
     }
 
     /** The {@link LogSlice#availableBytes} of the last read. */
@@ -92,26 +93,26 @@ final class PartitionRead {
             PartitionData data,
             Partition partition,
             PartitionView view,
-            FetchPartition asked,
+            FetchPartition requested,
             int maxBytes,
             boolean minOneBatch,
-            Reader by,
+            Reader reader,
             BiConsumer<Partition, PartitionView> onAgreed) {
-        ReplicaRead read = by.replicaRead(asked);
-        return switch (read.look(view, isReplica(partition, by.replicaId()))) {
-            case Refused refused -> refuse(data, partition, error(refused.standing()));
-            case Diverges diverges -> diverge(describe(data, view), diverges.leaders());
+        ReplicaRead read = reader.replicaRead(requested);
+        return switch (read.validate(view, isReplica(partition, reader.replicaId()))) {
+            case Rejected rejected -> reject(data, partition, error(rejected.comparison()));
+            case Diverges diverges -> diverge(describe(data, view), diverges.leaderEpochEnd());
             case Agrees agrees -> {
                 onAgreed.accept(partition, view);
                 yield slice(
                         describe(data, view),
                         partition,
                         view,
-                        asked,
+                        requested,
                         maxBytes,
-                        agrees.bound(),
+                        agrees.maxOffset(),
                         minOneBatch,
-                        by);
+                        reader);
             }
         };
     }
@@ -120,80 +121,89 @@ final class PartitionRead {
             PartitionData data,
             Partition partition,
             PartitionView view,
-            FetchPartition asked,
+            FetchPartition requested,
             int maxBytes,
             boolean minOneBatch,
-            Reader by) {
-        Errors standing =
-                by.mayReadFollowers()
-                        ? ofClient(
+            Reader reader) {
+        Errors status =
+                reader.mayReadFollowers()
+                        ? clientError(
                                 view,
-                                EpochComparison.of(view.leaderEpoch(), asked.currentLeaderEpoch()))
-                        : standing(view, asked.currentLeaderEpoch());
-        if (standing != Errors.NONE) {
-            return refuse(data, partition, standing);
+                                EpochComparison.of(
+                                        view.leaderEpoch(), requested.currentLeaderEpoch()))
+                        : checkLeader(view, requested.currentLeaderEpoch());
+        if (status != Errors.NONE) {
+            return reject(data, partition, status);
         }
         describe(data, view);
-        int nearest = view.isLeader() ? replicas.nearest(partition.id(), by.rack()) : HERE;
+        int nearest = view.isLeader() ? replicas.nearest(partition.id(), reader.rack()) : HERE;
         if (nearest != HERE) {
             partition.pendingReplicaFetches().haveReaders();
             return data.setPreferredReadReplica(nearest);
         }
-        EpochEnd leaders =
-                ReplicaRead.divergence(view, asked.lastFetchedEpoch(), asked.fetchOffset());
-        if (leaders != null) {
-            return diverge(data, leaders);
+        EpochEnd leaderEpochEnd =
+                ReplicaRead.divergence(view, requested.lastFetchedEpoch(), requested.fetchOffset());
+        if (leaderEpochEnd != null) {
+            return diverge(data, leaderEpochEnd);
         }
-        slice(data, partition, view, asked, maxBytes, by.bound(view), minOneBatch, by);
+        slice(
+                data,
+                partition,
+                view,
+                requested,
+                maxBytes,
+                reader.maxOffset(view),
+                minOneBatch,
+                reader);
         // The previous leader may have acknowledged more, so this is not known to be the end.
         boolean isEndUnknown =
                 !view.isSettled()
                         && data.errorCode() == Errors.NONE.code()
                         && data.records().sizeInBytes() == 0;
-        return isEndUnknown ? empty(asked) : data;
+        return isEndUnknown ? empty(requested) : data;
     }
 
     private PartitionData slice(
             PartitionData data,
             Partition partition,
             PartitionView view,
-            FetchPartition asked,
+            FetchPartition requested,
             int maxBytes,
-            long bound,
+            long maxOffset,
             boolean minOneBatch,
-            Reader by) {
+            Reader reader) {
         LogView log = view.log();
-        long from = asked.fetchOffset();
+        long from = requested.fetchOffset();
         try {
             // Replicas also receive the empty batches of a compacted log.
             ReadResult found =
-                    by.isReplica()
-                            ? log.read(from, maxBytes, bound, minOneBatch)
-                            : log.readRecords(from, maxBytes, bound, minOneBatch);
-            if (by.isReadCommitted() && found instanceof LogSlice records) {
-                data.setAbortedTransactions(aborted(log.abortedIn(records, bound)));
+                    reader.isReplica()
+                            ? log.read(from, maxBytes, maxOffset, minOneBatch)
+                            : log.readRecords(from, maxBytes, maxOffset, minOneBatch);
+            if (reader.isReadCommitted() && found instanceof LogSlice records) {
+                data.setAbortedTransactions(aborted(log.abortedIn(records, maxOffset)));
             }
             availableBytes = found instanceof LogSlice slice ? slice.availableBytes() : 0;
             return with(data, found);
         } catch (DamagedLogException e) {
             partition.onUnreadable(e);
-            return data.setErrorCode(ofDamage(partition).code());
+            return data.setErrorCode(corruptionError(partition).code());
         } catch (IOException e) {
-            LOG.error("cannot read {} from {}", partition.id(), asked.fetchOffset(), e);
+            LOG.error("cannot read {} from {}", partition.id(), requested.fetchOffset(), e);
             return data.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
         }
     }
 
     private static List<FetchResponseData.AbortedTransaction> aborted(
             List<AbortedTransaction> found) {
-        List<FetchResponseData.AbortedTransaction> told = new ArrayList<>(found.size());
+        List<FetchResponseData.AbortedTransaction> converted = new ArrayList<>(found.size());
         for (AbortedTransaction each : found) {
-            told.add(
+            converted.add(
                     new FetchResponseData.AbortedTransaction()
                             .setProducerId(each.producerId())
                             .setFirstOffset(each.firstOffset()));
         }
-        return told;
+        return converted;
     }
 
     /**
@@ -201,15 +211,15 @@ final class PartitionRead {
      * may have been repaired from another replica. With a single replica it would retry forever, so
      * it gets the corruption error instead.
      */
-    private Errors ofDamage(Partition partition) {
+    private Errors corruptionError(Partition partition) {
         var now = partitions.imageOf(partition.id());
         boolean isAlone = now != null && now.replicas().size() == 1;
         return isAlone ? Errors.CORRUPT_MESSAGE : Errors.KAFKA_STORAGE_ERROR;
     }
 
-    static PartitionData empty(FetchPartition asked) {
+    static PartitionData empty(FetchPartition requested) {
         return new PartitionData()
-                .setPartitionIndex(asked.partition())
+                .setPartitionIndex(requested.partition())
                 .setHighWatermark(-1)
                 .setLastStableOffset(-1)
                 .setLogStartOffset(-1)
@@ -222,18 +232,18 @@ final class PartitionRead {
     }
 
     /** Checks that this broker can respond as the leader in the epoch that the client knows. */
-    static Errors standing(PartitionView view, int knownLeaderEpoch) {
-        return ofClient(view, ReplicaRead.standing(view, knownLeaderEpoch));
+    static Errors checkLeader(PartitionView view, int knownLeaderEpoch) {
+        return clientError(view, ReplicaRead.checkLeader(view, knownLeaderEpoch));
     }
 
     /** An isolated leader serves only followers; clients must look for a new leader. */
-    private static Errors ofClient(PartitionView view, EpochComparison standing) {
-        boolean isCutOff = standing == EpochComparison.CURRENT && view.isCutOff();
-        return error(isCutOff ? EpochComparison.NOT_SERVING : standing);
+    private static Errors clientError(PartitionView view, EpochComparison status) {
+        boolean isIsolated = status == EpochComparison.CURRENT && view.isIsolated();
+        return error(isIsolated ? EpochComparison.NOT_SERVING : status);
     }
 
-    private static Errors error(EpochComparison standing) {
-        return switch (standing) {
+    private static Errors error(EpochComparison status) {
+        return switch (status) {
             case CURRENT -> Errors.NONE;
             case FENCED -> Errors.FENCED_LEADER_EPOCH;
             case UNKNOWN -> Errors.UNKNOWN_LEADER_EPOCH;
@@ -241,9 +251,9 @@ final class PartitionRead {
         };
     }
 
-    private PartitionData refuse(PartitionData data, Partition partition, Errors error) {
+    private PartitionData reject(PartitionData data, Partition partition, Errors error) {
         if (error == Errors.NOT_LEADER_OR_FOLLOWER) {
-            nameLeader(data, partition);
+            setCurrentLeader(data, partition);
         }
         return data.setErrorCode(error.code());
     }
@@ -254,7 +264,7 @@ final class PartitionRead {
                 .setLogStartOffset(view.log().logStartOffset());
     }
 
-    private void nameLeader(PartitionData data, Partition partition) {
+    private void setCurrentLeader(PartitionData data, Partition partition) {
         var now = partitions.imageOf(partition.id());
         if (now != null) {
             data.setCurrentLeader(
@@ -265,9 +275,11 @@ final class PartitionRead {
     }
 
     /** KIP-595: the reader's log diverges from the leader's after this offset. */
-    private static PartitionData diverge(PartitionData data, EpochEnd leaders) {
+    private static PartitionData diverge(PartitionData data, EpochEnd leaderEpochEnd) {
         return data.setDivergingEpoch(
-                new EpochEndOffset().setEpoch(leaders.epoch()).setEndOffset(leaders.endOffset()));
+                new EpochEndOffset()
+                        .setEpoch(leaderEpochEnd.epoch())
+                        .setEndOffset(leaderEpochEnd.endOffset()));
     }
 
     private static PartitionData with(PartitionData data, ReadResult result) throws IOException {

@@ -8,16 +8,16 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.FaultBudget;
 import io.taffrail.broker.storage.validation.RecordFault;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.server.ApiHandler;
@@ -58,17 +58,17 @@ final class ProduceHandler implements ApiHandler {
 
     private final Partitions partitions;
     private final Supplier<MetadataImage> images;
-    private final RecentRefusals refusals;
+    private final RecentRejections rejections;
     private final ProducedTransactions transactions;
 
     ProduceHandler(
             Partitions partitions,
             Supplier<MetadataImage> images,
-            RecentRefusals refusals,
+            RecentRejections rejections,
             ProducedTransactions transactions) {
         this.partitions = partitions;
         this.images = images;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.transactions = transactions;
     }
 
@@ -80,73 +80,73 @@ final class ProduceHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(ProduceRequestData.class);
-        var production = new Production(exchange, request);
+        var operation = new ProduceOperation(exchange, request);
         boolean isAckable = request.acks() == ALL || request.acks() == 0 || request.acks() == 1;
         if (!isAckable) {
-            production.refuseAll(
-                    new Rejected(
+            operation.rejectAll(
+                    new Rejection(
                             ErrorCode.INVALID_REQUIRED_ACKS,
                             "invalid acks value " + request.acks() + ": use -1 (all), 1 or 0"));
             return;
         }
         for (TopicProduceData topic : request.topicData()) {
             for (PartitionProduceData data : topic.partitionData()) {
-                append(exchange, request, production, topic, data);
+                append(exchange, request, operation, topic, data);
             }
         }
-        production.onPartDone();
+        operation.onPartDone();
     }
 
     private void append(
             Exchange exchange,
             ProduceRequestData request,
-            Production production,
+            ProduceOperation operation,
             TopicProduceData topic,
             PartitionProduceData data) {
-        PartitionProduceResponse answer = production.place(topic, data);
+        PartitionProduceResponse partitionResponse = operation.addPartitionResponse(topic, data);
         boolean byId = exchange.version() >= TOPIC_IDS_FROM;
         Partition partition =
                 byId
-                        ? partitions.find(Ids.java(topic.topicId()), data.index())
+                        ? partitions.find(WireIds.java(topic.topicId()), data.index())
                         : partitions.find(topic.name(), data.index());
         if (partition == null) {
-            production.refuse(answer, absent(byId, topic, data.index()));
+            operation.reject(partitionResponse, absent(byId, topic, data.index()));
             return;
         }
         ByteBuffer records =
                 data.records() instanceof MemoryRecords memory ? memory.buffer() : null;
         if (records == null || !records.hasRemaining()) {
-            production.refuse(
-                    answer,
-                    new Rejected(
+            operation.reject(
+                    partitionResponse,
+                    new Rejection(
                             ErrorCode.INVALID_RECORD,
                             "no records were sent for partition " + partition.id()));
             return;
         }
         boolean isCoordinated = CoordinatedTopics.contains(partition.id().topic());
-        if (isCoordinated && !isOfCoordinator(records)) {
-            production.refuse(
-                    answer,
-                    new Rejected(
+        if (isCoordinated && !isFromCoordinator(records)) {
+            operation.reject(
+                    partitionResponse,
+                    new Rejection(
                             ErrorCode.INVALID_TOPIC_EXCEPTION,
                             "only the coordinator can write to "
                                     + partition.id()
                                     + ": commit offsets through the consumer group instead"));
             return;
         }
-        Rejected reserved = partitions.objectionToWriter(partition, exchange::isOfNode);
+        Rejection reserved = partitions.writeRejection(partition, exchange::isFromNode);
         if (reserved != null) {
-            production.refuse(answer, reserved);
+            operation.reject(partitionResponse, reserved);
             return;
         }
         boolean isTransactional = isTransactional(records);
         String transactionalId = request.transactionalId();
-        Rejected objection =
+        Rejection rejection =
                 isTransactional
-                        ? ProducedTransactions.objection(partition.id(), transactionalId)
+                        ? ProducedTransactions.rejection(partition.id(), transactionalId)
                         : null;
-        if (objection != null) {
-            production.refuse(answer, objection);
+        if (rejection != null) {
+            operation.reject(partitionResponse, rejection);
             return;
         }
         AppendOrigin origin =
@@ -156,7 +156,7 @@ final class ProduceHandler implements ApiHandler {
                                 ? ProducedTransactions.originOf(exchange.version())
                                 : AppendOrigin.CLIENT;
         exchange.frame().retain();
-        production.expectOneMore();
+        operation.expectOneMore();
         partition.append(
                 new PendingAppend(
                         new AppendRequest(records, origin, exchange.peer(), exchange.quota()),
@@ -165,7 +165,7 @@ final class ProduceHandler implements ApiHandler {
                                 + (request.acks() == 0 ? UNACKNOWLEDGED_MS : request.timeoutMs())
                                         * 1_000_000L,
                         exchange.frame()::release,
-                        result -> production.onResult(answer, partition, result),
+                        result -> operation.onResult(partitionResponse, partition, result),
                         null,
                         isTransactional && transactionalId != null
                                 ? transactions.of(
@@ -186,7 +186,7 @@ final class ProduceHandler implements ApiHandler {
      * Whether the batch specifies its leader epoch. Clients leave that to the broker and send -1
      * (librdkafka: 0), and no coordinator partition has an owner in epoch 0.
      */
-    private static boolean isOfCoordinator(ByteBuffer records) {
+    private static boolean isFromCoordinator(ByteBuffer records) {
         return records.remaining() >= BatchHeader.SIZE_BYTES
                 && new BatchHeader().wrap(records, records.position()).partitionLeaderEpoch() > 0;
     }
@@ -197,22 +197,22 @@ final class ProduceHandler implements ApiHandler {
     }
 
     /** The error for a partition that is not on this broker. */
-    private Rejected absent(boolean byId, TopicProduceData topic, int index) {
+    private Rejection absent(boolean byId, TopicProduceData topic, int index) {
         return byId
-                ? new Rejected(
-                        partitions.absence(Ids.java(topic.topicId()), index),
+                ? new Rejection(
+                        partitions.notFoundError(WireIds.java(topic.topicId()), index),
                         "partition "
                                 + index
                                 + " of topic id "
                                 + topic.topicId()
                                 + " is not on this broker")
-                : new Rejected(
-                        partitions.absence(topic.name(), index),
+                : new Rejection(
+                        partitions.notFoundError(topic.name(), index),
                         "partition " + topic.name() + "-" + index + " is not on this broker");
     }
 
     /** A produce request in progress. Counts the partitions whose result is outstanding. */
-    private final class Production {
+    private final class ProduceOperation {
         private final Exchange exchange;
         private final ProduceRequestData request;
         private final ProduceResponseData response = new ProduceResponseData();
@@ -222,7 +222,7 @@ final class ProduceHandler implements ApiHandler {
         private final FaultBudget faults = new FaultBudget();
         private volatile boolean failed;
 
-        Production(Exchange exchange, ProduceRequestData request) {
+        ProduceOperation(Exchange exchange, ProduceRequestData request) {
             this.exchange = exchange;
             this.request = request;
         }
@@ -231,42 +231,46 @@ final class ProduceHandler implements ApiHandler {
             openParts.incrementAndGet();
         }
 
-        PartitionProduceResponse place(TopicProduceData topic, PartitionProduceData data) {
-            var answers = response.responses().find(topic.name(), topic.topicId());
-            if (answers == null) {
-                answers =
+        PartitionProduceResponse addPartitionResponse(
+                TopicProduceData topic, PartitionProduceData data) {
+            var topicResponse = response.responses().find(topic.name(), topic.topicId());
+            if (topicResponse == null) {
+                topicResponse =
                         new TopicProduceResponse()
                                 .setName(topic.name())
                                 .setTopicId(topic.topicId());
-                response.responses().add(answers);
+                response.responses().add(topicResponse);
             }
-            var answer =
+            var partitionResponse =
                     new PartitionProduceResponse()
                             .setIndex(data.index())
                             .setBaseOffset(-1)
                             .setLogStartOffset(-1);
-            answers.partitionResponses().add(answer);
-            return answer;
+            topicResponse.partitionResponses().add(partitionResponse);
+            return partitionResponse;
         }
 
-        void refuseAll(Rejected rejected) {
+        void rejectAll(Rejection rejected) {
             for (TopicProduceData topic : request.topicData()) {
                 for (PartitionProduceData data : topic.partitionData()) {
-                    refuse(place(topic, data), rejected);
+                    reject(addPartitionResponse(topic, data), rejected);
                 }
             }
             onPartDone();
         }
 
-        void refuse(PartitionProduceResponse answer, Rejected rejected) {
+        void reject(PartitionProduceResponse partitionResponse, Rejection rejected) {
             failed = true;
-            answer.setErrorCode(ErrorTable.code(rejected.reason()))
+            partitionResponse
+                    .setErrorCode(ErrorTable.code(rejected.reason()))
                     .setErrorMessage(rejected.message());
         }
 
-        private static void name(PartitionProduceResponse answer, List<RecordFault> records) {
+        private static void addRecordErrors(
+                PartitionProduceResponse partitionResponse, List<RecordFault> records) {
             for (RecordFault fault : records) {
-                answer.recordErrors()
+                partitionResponse
+                        .recordErrors()
                         .add(
                                 new BatchIndexAndErrorMessage()
                                         .setBatchIndex(fault.index())
@@ -274,31 +278,37 @@ final class ProduceHandler implements ApiHandler {
             }
         }
 
-        void onResult(PartitionProduceResponse answer, Partition partition, AppendResult result) {
+        void onResult(
+                PartitionProduceResponse partitionResponse,
+                Partition partition,
+                AppendResult result) {
             switch (result) {
                 case Appended appended when appended.firstOffset() == Appended.FORGOTTEN ->
-                        answer.setErrorCode(ErrorTable.code(ErrorCode.DUPLICATE_SEQUENCE_NUMBER))
+                        partitionResponse
+                                .setErrorCode(ErrorTable.code(ErrorCode.DUPLICATE_SEQUENCE_NUMBER))
                                 .setErrorMessage(
                                         "the batch is a duplicate, and its original offset is no longer known")
                                 .setLogStartOffset(appended.logStartOffset());
                 case Appended appended ->
-                        answer.setBaseOffset(appended.firstOffset())
+                        partitionResponse
+                                .setBaseOffset(appended.firstOffset())
                                 .setLogAppendTimeMs(appended.logAppendTimeMs())
                                 .setLogStartOffset(appended.logStartOffset());
-                case Refused refused -> {
-                    Refused described = faults.limit(refused);
-                    refuse(answer, described.rejected());
-                    refusals.note(partition.id().topic(), refused.rejected());
-                    name(answer, described.records());
-                    if (refused.rejected().reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
-                        nameLeader(answer, partition);
+                case Rejected rejected -> {
+                    Rejected described = faults.limit(rejected);
+                    reject(partitionResponse, described.rejected());
+                    rejections.record(partition.id().topic(), rejected.rejected());
+                    addRecordErrors(partitionResponse, described.records());
+                    if (rejected.rejected().reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+                        setCurrentLeader(partitionResponse, partition);
                     }
                 }
             }
             onPartDone();
         }
 
-        private void nameLeader(PartitionProduceResponse answer, Partition partition) {
+        private void setCurrentLeader(
+                PartitionProduceResponse partitionResponse, Partition partition) {
             if (exchange.version() < NEW_LEADERS_FROM) {
                 return;
             }
@@ -308,7 +318,7 @@ final class ProduceHandler implements ApiHandler {
             var leader = now == null ? null : image.node(now.leader());
             var endpoint = leader == null ? null : Listeners.endpoint(leader, exchange.listener());
             if (now != null && leader != null && endpoint != null) {
-                answer.setCurrentLeader(
+                partitionResponse.setCurrentLeader(
                         new LeaderIdAndEpoch()
                                 .setLeaderId(now.leader())
                                 .setLeaderEpoch(now.leaderEpoch()));
@@ -339,7 +349,7 @@ final class ProduceHandler implements ApiHandler {
             } else if (failed) {
                 // As in Kafka, closing the connection is the only way to report an error to such a
                 // producer.
-                exchange.refuse("a produce request with acks=0 failed");
+                exchange.closeConnection("a produce request with acks=0 failed");
             } else {
                 exchange.respondNothing();
             }

@@ -3,8 +3,8 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.ProducerTransaction;
 import io.taffrail.broker.storage.validation.AppendOrigin;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.records.BatchHeader;
@@ -26,12 +26,12 @@ final class ProducedTransactions {
     /** From this version on, clients understand TRANSACTION_ABORTABLE. */
     private static final int ABORTABLE_FROM = 11;
 
-    private final Function<Claim, CompletableFuture<Optional<Rejected>>> coordinators;
+    private final Function<Claim, CompletableFuture<Optional<Rejection>>> coordinators;
 
     /**
      * @param coordinators verifies that a partition is part of a transaction; never fails
      */
-    ProducedTransactions(Function<Claim, CompletableFuture<Optional<Rejected>>> coordinators) {
+    ProducedTransactions(Function<Claim, CompletableFuture<Optional<Rejection>>> coordinators) {
         this.coordinators = coordinators;
     }
 
@@ -43,16 +43,16 @@ final class ProducedTransactions {
     }
 
     /** Why the partition can never accept this transactional batch, or null. */
-    static @Nullable Rejected objection(PartitionId id, @Nullable String transactionalId) {
+    static @Nullable Rejection rejection(PartitionId id, @Nullable String transactionalId) {
         if (CoordinatedTopics.contains(id.topic())) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                     ("%s does not accept transactional batches: its coordinators store the state of open"
                                     + " transactions as their own records")
                             .formatted(id));
         }
         return transactionalId == null
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.INVALID_TXN_STATE,
                         ("received a transactional batch for %s in a request without a transactional id: no"
                                         + " coordinator could complete the transaction")
@@ -80,7 +80,7 @@ final class ProducedTransactions {
     private record OfRequest(
             Claim claim,
             int version,
-            Function<Claim, CompletableFuture<Optional<Rejected>>> coordinators)
+            Function<Claim, CompletableFuture<Optional<Rejection>>> coordinators)
             implements ProducerTransaction {
 
         @Override
@@ -94,14 +94,14 @@ final class ProducedTransactions {
         }
 
         @Override
-        public CompletableFuture<Optional<Rejected>> confirm() {
+        public CompletableFuture<Optional<Rejection>> confirm() {
             return coordinators.apply(claim);
         }
 
         @Override
-        public Rejected toClient(Rejected refusal) {
+        public Rejection toClient(Rejection rejection) {
             ErrorCode known =
-                    switch (refusal.reason()) {
+                    switch (rejection.reason()) {
                         // An older client retries only with NOT_ENOUGH_REPLICAS.
                         case CONCURRENT_TRANSACTIONS ->
                                 version >= ADDED_BY_BROKERS_FROM
@@ -113,9 +113,9 @@ final class ProducedTransactions {
                                         : ErrorCode.INVALID_TXN_STATE;
                         // The code that producers expect from a broker.
                         case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
-                        default -> refusal.reason();
+                        default -> rejection.reason();
                     };
-            return new Rejected(known, refusal.message());
+            return new Rejection(known, rejection.message());
         }
     }
 }

@@ -8,6 +8,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 /**
  * The sender of a fetch, which determines the visible records. A consumer sees committed records,
  * on the leader or a follower (KIP-392); a follower sees all records, on the leader only.
+ *
  * @param replicaId the follower's ID, or negative for a consumer
  * @param nodeEpoch the epoch of the follower's registration, or -1
  * @param mayReadFollowers whether the client supports fetching from followers
@@ -41,18 +42,18 @@ record Reader(
     }
 
     /** This follower's read request for one partition. */
-    ReplicaRead replicaRead(FetchPartition asked) {
+    ReplicaRead replicaRead(FetchPartition requested) {
         return new ReplicaRead(
                 replicaId,
                 nodeEpoch,
-                asked.currentLeaderEpoch(),
-                asked.lastFetchedEpoch(),
-                asked.fetchOffset(),
-                asked.logStartOffset());
+                requested.currentLeaderEpoch(),
+                requested.lastFetchedEpoch(),
+                requested.fetchOffset(),
+                requested.logStartOffset());
     }
 
     /** The first offset that is not visible to this consumer. */
-    long bound(PartitionView view) {
+    long maxOffset(PartitionView view) {
         return isReadCommitted ? view.lastStableOffset() : view.highWatermark();
     }
 }

@@ -38,7 +38,7 @@ final class StrayLogsHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.STRAY_LOGS);
+        return ApiRange.ofExtension(ApiCatalog.STRAY_LOGS);
     }
 
     @Override

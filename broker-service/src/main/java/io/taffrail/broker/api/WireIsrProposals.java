@@ -3,10 +3,10 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.partition.IsrProposals;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.LeaderState.Proposal;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.link.ControllerLink;
 import java.util.ArrayList;
@@ -39,10 +39,10 @@ public final class WireIsrProposals implements IsrProposals {
     private final Loop loop;
 
     // Owned by the loop.
-    private final Map<PartitionId, Asked> waiting = new LinkedHashMap<>();
-    private boolean isAsking;
+    private final Map<PartitionId, PendingProposal> waiting = new LinkedHashMap<>();
+    private boolean isSending;
 
-    private record Asked(
+    private record PendingProposal(
             PartitionId id,
             Proposal proposal,
             BooleanSupplier isWanted,
@@ -61,31 +61,32 @@ public final class WireIsrProposals implements IsrProposals {
             BooleanSupplier isWanted,
             Consumer<Outcome> onOutcome) {
         loop.execute(() -> {
-            waiting.put(id, new Asked(id, proposal, isWanted, onOutcome));
-            loop.whenIdle(this::ask);
+            waiting.put(id, new PendingProposal(id, proposal, isWanted, onOutcome));
+            loop.whenIdle(this::sendWaiting);
         });
     }
 
-    private void ask() {
+    private void sendWaiting() {
         waiting.values().removeIf(each -> !each.isWanted().getAsBoolean());
-        if (isAsking || waiting.isEmpty()) {
+        if (isSending || waiting.isEmpty()) {
             return;
         }
-        isAsking = true;
-        Map<Key, Asked> sent = new LinkedHashMap<>();
+        isSending = true;
+        Map<Key, PendingProposal> sent = new LinkedHashMap<>();
         waiting.values().stream()
                 .limit(PROPOSALS_MAX)
                 .forEach(each ->
                         sent.put(
-                                new Key(Ids.wire(each.id().topicId()), each.id().partition()),
+                                new Key(WireIds.wire(each.id().topicId()), each.id().partition()),
                                 each));
         link.send(request(sent), TIMEOUT_MS, AlterPartitionResponseData.class)
-                .whenComplete((response, failure) -> loop.execute(() -> onAnswer(sent, response)));
+                .whenComplete(
+                        (response, failure) -> loop.execute(() -> onResponse(sent, response)));
     }
 
     private record Key(Uuid topicId, int partition) {}
 
-    private AlterPartitionRequestData request(Map<Key, Asked> sent) {
+    private AlterPartitionRequestData request(Map<Key, PendingProposal> sent) {
         Map<Uuid, AlterPartitionRequestData.TopicData> topics = new LinkedHashMap<>();
         sent.forEach((key, each) ->
                 topics.computeIfAbsent(
@@ -99,7 +100,7 @@ public final class WireIsrProposals implements IsrProposals {
                 .setTopics(List.copyOf(topics.values()));
     }
 
-    private static AlterPartitionRequestData.PartitionData partition(Asked each) {
+    private static AlterPartitionRequestData.PartitionData partition(PendingProposal each) {
         List<AlterPartitionRequestData.BrokerState> members = new ArrayList<>();
         each.proposal()
                 .members()
@@ -115,26 +116,28 @@ public final class WireIsrProposals implements IsrProposals {
                 .setNewIsrWithEpochs(members);
     }
 
-    private void onAnswer(Map<Key, Asked> sent, @Nullable AlterPartitionResponseData response) {
-        isAsking = false;
+    private void onResponse(
+            Map<Key, PendingProposal> sent, @Nullable AlterPartitionResponseData response) {
+        isSending = false;
         if (response == null || response.errorCode() != Errors.NONE.code()) {
-            loop.schedule(RETRY_MS, this::ask);
+            loop.schedule(RETRY_MS, this::sendWaiting);
             return;
         }
         for (var topic : response.topics()) {
             for (var partition : topic.partitions()) {
-                Asked asked = sent.get(new Key(topic.topicId(), partition.partitionIndex()));
-                if (asked != null && waiting.remove(asked.id(), asked)) {
-                    asked.onOutcome().accept(outcome(asked.proposal(), partition));
+                PendingProposal pending =
+                        sent.get(new Key(topic.topicId(), partition.partitionIndex()));
+                if (pending != null && waiting.remove(pending.id(), pending)) {
+                    pending.onOutcome().accept(outcome(pending.proposal(), partition));
                 }
             }
         }
         if (sent.values().stream().anyMatch(waiting::containsValue)) {
             // Some proposals were missing from the response: retry after a delay to avoid a busy
             // loop.
-            loop.schedule(RETRY_MS, this::ask);
+            loop.schedule(RETRY_MS, this::sendWaiting);
         } else {
-            ask();
+            sendWaiting();
         }
     }
 
@@ -150,8 +153,8 @@ public final class WireIsrProposals implements IsrProposals {
                     partition.leaderEpoch(), partition.partitionEpoch(), partition.isr());
         }
         ErrorCode reason = ErrorTable.rejection(partition.errorCode());
-        return new Outcome.Refused(
-                new Rejected(
+        return new Outcome.Rejected(
+                new Rejection(
                         reason == null ? ErrorCode.UNKNOWN_SERVER_ERROR : reason,
                         "the controller returned " + Errors.forCode(partition.errorCode())));
     }

@@ -1,11 +1,11 @@
 package io.taffrail.broker.api;
 
 import io.taffrail.broker.link.LeaderSource;
-import io.taffrail.broker.partition.LeaderAnswer;
+import io.taffrail.broker.partition.LeaderResponse;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.client.NodeAddress;
@@ -46,11 +46,11 @@ public final class WireLeaderSource implements LeaderSource {
     private final int localId;
     private final LongSupplier localNodeEpoch;
     private final FollowerSession session = new FollowerSession();
-    private long askedInNodeEpoch = -1;
+    private long sessionNodeEpoch = -1;
 
     /**
      * @param lane the connection to the leader, reserved for this source because a request that
-     * waits at the leader blocks those behind it
+     *     waits at the leader blocks those behind it
      */
     public WireLeaderSource(
             NodeClient client,
@@ -66,13 +66,13 @@ public final class WireLeaderSource implements LeaderSource {
     }
 
     @Override
-    public CompletableFuture<Map<PartitionId, LeaderAnswer>> fetch(Round round) {
+    public CompletableFuture<Map<PartitionId, LeaderResponse>> fetch(Round round) {
         long nodeEpoch = localNodeEpoch.getAsLong();
-        if (nodeEpoch != askedInNodeEpoch) {
+        if (nodeEpoch != sessionNodeEpoch) {
             // Leaders associate fetch positions with the node epoch they were sent in, so resend
             // all of them.
-            session.startOver();
-            askedInNodeEpoch = nodeEpoch;
+            session.reset();
+            sessionNodeEpoch = nodeEpoch;
         }
         // The more fetches are in flight, the smaller the next one is. Replication never waits.
         int bytesMax =
@@ -87,7 +87,7 @@ public final class WireLeaderSource implements LeaderSource {
                 .handle((response, failure) -> {
                     MEMORY.release(bytesMax);
                     if (response == null) {
-                        session.startOver();
+                        session.reset();
                         throw new IllegalStateException(failure.getMessage(), failure);
                     }
                     return read(response);
@@ -100,51 +100,51 @@ public final class WireLeaderSource implements LeaderSource {
                         .setReplicaState(
                                 new FetchRequestData.ReplicaState()
                                         .setReplicaId(localId)
-                                        .setReplicaEpoch(askedInNodeEpoch))
+                                        .setReplicaEpoch(sessionNodeEpoch))
                         .setMaxWaitMs(WAIT_MS)
                         .setMinBytes(1);
         session.fill(request, round, PARTITION_BYTES_MAX);
         return request;
     }
 
-    private Map<PartitionId, LeaderAnswer> read(FetchResponseData response) {
-        Map<PartitionId, LeaderAnswer> answers = new HashMap<>();
+    private Map<PartitionId, LeaderResponse> read(FetchResponseData response) {
+        Map<PartitionId, LeaderResponse> responses = new HashMap<>();
         if (!session.accept(response)) {
             // The session has ended; the next request starts a new one.
-            return answers;
+            return responses;
         }
         for (var topic : response.responses()) {
             for (var partition : topic.partitions()) {
-                PartitionId id = session.asked(topic.topicId(), partition.partitionIndex());
+                PartitionId id = session.requested(topic.topicId(), partition.partitionIndex());
                 if (id != null) {
-                    answers.put(id, answer(partition));
+                    responses.put(id, toResponse(partition));
                 }
             }
         }
-        return answers;
+        return responses;
     }
 
-    private static LeaderAnswer answer(FetchResponseData.PartitionData partition) {
+    private static LeaderResponse toResponse(FetchResponseData.PartitionData partition) {
         if (partition.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
                 && partition.logStartOffset() >= 0) {
-            return new LeaderAnswer.OutOfRange(partition.logStartOffset());
+            return new LeaderResponse.OutOfRange(partition.logStartOffset());
         }
         if (partition.errorCode() != Errors.NONE.code()) {
             ErrorCode reason = ErrorTable.rejection(partition.errorCode());
-            return new LeaderAnswer.Refused(
-                    new Rejected(
+            return new LeaderResponse.Rejected(
+                    new Rejection(
                             reason == null ? ErrorCode.UNKNOWN_SERVER_ERROR : reason,
                             "the leader returned " + Errors.forCode(partition.errorCode())));
         }
         if (FetchResponse.isDivergingEpoch(partition)) {
             var end = partition.divergingEpoch();
-            return new LeaderAnswer.Diverges(new EpochEnd(end.epoch(), end.endOffset()));
+            return new LeaderResponse.Diverges(new EpochEnd(end.epoch(), end.endOffset()));
         }
         ByteBuffer batches =
                 partition.records() instanceof MemoryRecords records
                         ? records.buffer()
                         : ByteBuffer.allocate(0);
-        return new LeaderAnswer.Records(
+        return new LeaderResponse.Records(
                 batches, partition.highWatermark(), partition.logStartOffset());
     }
 }

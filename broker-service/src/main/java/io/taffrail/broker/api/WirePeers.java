@@ -5,8 +5,8 @@ import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PeerRecords;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.EndedTransactions;
@@ -34,7 +34,7 @@ public final class WirePeers implements PeerRecords {
     private static final int LANE = 11;
 
     /** The lane of the first partition loop; each loop has its own. */
-    private static final int FOLLOWING_LANE = 12;
+    private static final int FIRST_REPLICATION_LANE = 12;
 
     private static final short VERSION = 17;
     private static final int BYTES_MAX = 1024 * 1024;
@@ -66,11 +66,16 @@ public final class WirePeers implements PeerRecords {
 
     /**
      * Creates a source that replicates from that broker.
-     * @param turn the index of the loop that uses it
+     *
+     * @param loopIndex the index of the loop that uses it
      */
-    public LeaderSource leaderSource(NodeImage leader, int turn) {
+    public LeaderSource leaderSource(NodeImage leader, int loopIndex) {
         return new WireLeaderSource(
-                client, address(leader), FOLLOWING_LANE + turn, localId, localNodeEpoch);
+                client,
+                address(leader),
+                FIRST_REPLICATION_LANE + loopIndex,
+                localId,
+                localNodeEpoch);
     }
 
     private static NodeAddress address(NodeImage node) {
@@ -86,7 +91,7 @@ public final class WirePeers implements PeerRecords {
     }
 
     @Override
-    public CompletableFuture<ByteBuffer> readEnded(
+    public CompletableFuture<ByteBuffer> readCommitted(
             int brokerId, PartitionId id, int leaderEpoch, long offset) {
         return fetch(brokerId, id, leaderEpoch, offset, IsolationLevel.READ_COMMITTED)
                 .thenApply(data ->
@@ -105,7 +110,7 @@ public final class WirePeers implements PeerRecords {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("broker " + brokerId + " is unavailable"));
         }
-        var asked =
+        var requested =
                 new FetchPartition()
                         .setPartition(id.partition())
                         .setCurrentLeaderEpoch(leaderEpoch)
@@ -123,8 +128,8 @@ public final class WirePeers implements PeerRecords {
                         .setTopics(
                                 List.of(
                                         new FetchTopic()
-                                                .setTopicId(Ids.wire(id.topicId()))
-                                                .setPartitions(List.of(asked))));
+                                                .setTopicId(WireIds.wire(id.topicId()))
+                                                .setPartitions(List.of(requested))));
         return client.sendExactly(
                         address(peer), LANE, request, VERSION, TIMEOUT_MS, FetchResponseData.class)
                 .thenApply(response -> partitionOf(brokerId, offset, response));

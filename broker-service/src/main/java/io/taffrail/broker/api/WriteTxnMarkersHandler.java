@@ -8,9 +8,9 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -50,12 +50,12 @@ final class WriteTxnMarkersHandler implements ApiHandler {
 
     private final Partitions partitions;
     private final Clock clock;
-    private final RecentRefusals refusals;
+    private final RecentRejections rejections;
 
-    WriteTxnMarkersHandler(Partitions partitions, Clock clock, RecentRefusals refusals) {
+    WriteTxnMarkersHandler(Partitions partitions, Clock clock, RecentRejections rejections) {
         this.partitions = partitions;
         this.clock = clock;
-        this.refusals = refusals;
+        this.rejections = rejections;
     }
 
     @Override
@@ -76,11 +76,13 @@ final class WriteTxnMarkersHandler implements ApiHandler {
                 var ofTopic = new WritableTxnMarkerTopicResult().setName(topic.name());
                 ofMarker.topics().add(ofTopic);
                 for (int index : topic.partitionIndexes()) {
-                    var answer = new WritableTxnMarkerPartitionResult().setPartitionIndex(index);
-                    ofTopic.partitions().add(answer);
+                    var partitionResult =
+                            new WritableTxnMarkerPartitionResult().setPartitionIndex(index);
+                    ofTopic.partitions().add(partitionResult);
                     written.add(
                             write(marker, topic.name(), index, deadlineNs)
-                                    .thenAccept(result -> fill(answer, topic.name(), result)));
+                                    .thenAccept(
+                                            result -> fill(partitionResult, topic.name(), result)));
                 }
             }
         }
@@ -92,15 +94,15 @@ final class WriteTxnMarkersHandler implements ApiHandler {
             WritableTxnMarker marker, String topic, int index, long deadlineNs) {
         Partition partition = partitions.find(topic, index);
         if (CoordinatedTopics.contains(topic)) {
-            return refused(
+            return rejected(
                     ErrorCode.INVALID_REQUEST,
                     ("%s-%d does not accept transaction markers: its coordinators complete transactions there on"
                                     + " request")
                             .formatted(topic, index));
         }
         if (partition == null) {
-            return refused(
-                    partitions.absence(topic, index),
+            return rejected(
+                    partitions.notFoundError(topic, index),
                     "partition %s-%d is not on this broker".formatted(topic, index));
         }
         boolean isOfNextEpoch = marker.transactionVersion() >= NEXT_EPOCH_FROM;
@@ -122,20 +124,21 @@ final class WriteTxnMarkersHandler implements ApiHandler {
         return result;
     }
 
-    private static CompletableFuture<AppendResult> refused(ErrorCode reason, String message) {
-        return CompletableFuture.completedFuture(new Refused(new Rejected(reason, message)));
+    private static CompletableFuture<AppendResult> rejected(ErrorCode reason, String message) {
+        return CompletableFuture.completedFuture(new Rejected(new Rejection(reason, message)));
     }
 
-    private void fill(WritableTxnMarkerPartitionResult answer, String topic, AppendResult result) {
+    private void fill(
+            WritableTxnMarkerPartitionResult partitionResult, String topic, AppendResult result) {
         switch (result) {
             case Appended _ -> {}
-            case Refused refused -> {
+            case Rejected rejected -> {
                 // The response has no field for the message.
-                refusals.note(topic, refused.rejected());
-                if (refused.rejected().reason() == ErrorCode.INVALID_REQUEST) {
-                    LOG.warn("rejected a transaction marker: {}", refused.rejected().message());
+                rejections.record(topic, rejected.rejected());
+                if (rejected.rejected().reason() == ErrorCode.INVALID_REQUEST) {
+                    LOG.warn("rejected a transaction marker: {}", rejected.rejected().message());
                 }
-                answer.setErrorCode(ErrorTable.code(refused.rejected().reason()));
+                partitionResult.setErrorCode(ErrorTable.code(rejected.rejected().reason()));
             }
         }
     }

@@ -8,7 +8,7 @@ import io.taffrail.kernel.runtime.ThreadCounts;
 import io.taffrail.protocol.client.ControllerAddresses;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.security.NodeTrust;
-import io.taffrail.protocol.server.FurtherListener;
+import io.taffrail.protocol.server.AdditionalListener;
 import io.taffrail.protocol.server.SharedListener;
 import io.taffrail.service.ScrapeConfiguration;
 import io.taffrail.service.ScrapeProperties;
@@ -88,7 +88,7 @@ public class BrokerConfiguration {
                 properties.port(),
                 advertisedHost == null ? properties.host() : advertisedHost,
                 properties.advertisedPort(),
-                FurtherListener.parse(
+                AdditionalListener.parse(
                         properties.furtherListeners(), properties.furtherAdvertised()),
                 properties.rack(),
                 properties.logDirectories(),

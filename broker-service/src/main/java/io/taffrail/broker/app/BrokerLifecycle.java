@@ -42,19 +42,19 @@ public final class BrokerLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
-        BrokerConfig concluded = config.get();
-        var opened = new NodeSecurity(concluded.properties(), trust, Clock.system(), this::users);
+        BrokerConfig resolved = config.get();
+        var opened = new NodeSecurity(resolved.properties(), trust, Clock.system(), this::users);
         security = opened;
         var started =
                 new BrokerNode(
-                        concluded, Clock.system(), metrics.requests(), metrics, listener, opened);
+                        resolved, Clock.system(), metrics.requests(), metrics, listener, opened);
         node = started;
-        metrics.observe(started, concluded.nodeId());
+        metrics.observe(started, resolved.nodeId());
         started.start();
         started.ready()
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        ServiceStart.end(failure);
+                        ServiceStart.exit(failure);
                     }
                 });
     }

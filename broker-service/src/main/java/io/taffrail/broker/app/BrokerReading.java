@@ -4,7 +4,7 @@ import io.taffrail.broker.BrokerNode;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.ReplicaLag;
-import io.taffrail.broker.storage.read.CompactionStanding;
+import io.taffrail.broker.storage.read.LogCompactionStatus;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of a broker's partitions for one scrape. Taking it opens no log and waits for no loop.
+ *
  * @param partitions sorted by topic and partition
  * @param topics the number of distinct topics
  * @param takenMs monotonic time
@@ -26,13 +27,14 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
 
     /**
      * The state of one partition.
+     *
      * @param isLeader whether the metadata names this broker as the leader
      * @param needed {@code min.insync.replicas}, or the number of replicas if that is lower
      * @param view null until the log is opened
      * @param lag null if this broker is not a follower
      * @param compaction null if the log is not compacted or not open
      * @param dirtyRatioMin {@code min.cleanable.dirty.ratio}; 1 if {@code min.compaction.lag.ms}
-     * protects new records, so that compaction is never reported as due
+     *     protects new records, so that compaction is never reported as due
      */
     record Replica(
             String topic,
@@ -47,7 +49,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
             long sizeBytes,
             @Nullable PartitionView view,
             @Nullable ReplicaLag lag,
-            @Nullable CompactionStanding compaction,
+            @Nullable LogCompactionStatus compaction,
             double dirtyRatioMin) {
 
         boolean isUnderReplicated() {
@@ -70,28 +72,28 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
     static BrokerReading of(BrokerNode node, long takenMs) {
         MetadataImage image = node.image();
         var configs = EffectiveConfigs.ofCluster(image);
-        Map<String, Bounds> bounds = new HashMap<>();
+        Map<String, Thresholds> thresholds = new HashMap<>();
         List<Partition> partitions = new ArrayList<>(node.partitions());
         partitions.sort(
                 Comparator.comparing((Partition partition) -> partition.id().topic())
                         .thenComparing(partition -> partition.id().partition()));
         List<Replica> replicas = new ArrayList<>(partitions.size());
         for (Partition partition : partitions) {
-            Bounds ofTopic =
-                    bounds.computeIfAbsent(
-                            partition.id().topic(), topic -> Bounds.of(configs, topic));
+            Thresholds ofTopic =
+                    thresholds.computeIfAbsent(
+                            partition.id().topic(), topic -> Thresholds.of(configs, topic));
             replicas.add(replica(partition, node.nodeId(), image, ofTopic));
         }
-        return new BrokerReading(replicas, bounds.size(), takenMs);
+        return new BrokerReading(replicas, thresholds.size(), takenMs);
     }
 
     /** The thresholds from a topic's settings. */
-    private record Bounds(int minInSyncReplicas, double dirtyRatioMin) {
+    private record Thresholds(int minInSyncReplicas, double dirtyRatioMin) {
 
-        static Bounds of(EffectiveConfigs configs, String topic) {
+        static Thresholds of(EffectiveConfigs configs, String topic) {
             boolean isSafeAtFirst =
                     configs.topicLong(topic, TopicConfigs.MIN_COMPACTION_LAG_MS) > 0;
-            return new Bounds(
+            return new Thresholds(
                     configs.topicInt(topic, TopicConfigs.MIN_INSYNC_REPLICAS),
                     isSafeAtFirst
                             ? 1
@@ -100,7 +102,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
     }
 
     private static Replica replica(
-            Partition partition, int localId, MetadataImage image, Bounds bounds) {
+            Partition partition, int localId, MetadataImage image, Thresholds thresholds) {
         var id = partition.id();
         PartitionView view = partition.view();
         PartitionImage now = image.partition(id.topicId(), id.partition());
@@ -131,13 +133,13 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
                 now.isr().contains(localId),
                 now.replicationFactor(),
                 now.isr().size(),
-                now.neededInSync(bounds.minInSyncReplicas()),
+                now.neededInSync(thresholds.minInSyncReplicas()),
                 now.isReassigning(),
                 isOffline,
                 partition.sizeBytes(),
                 view,
                 partition.replicaLag(),
                 partition.compaction(),
-                bounds.dirtyRatioMin());
+                thresholds.dirtyRatioMin());
     }
 }

@@ -5,8 +5,8 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.taffrail.broker.BrokerNode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.metrics.Exposition;
-import io.taffrail.metrics.PartitionBound;
-import io.taffrail.metrics.PartitionBound.Detail;
+import io.taffrail.metrics.PartitionSeriesLimit;
+import io.taffrail.metrics.PartitionSeriesLimit.Detail;
 import io.taffrail.metrics.RequestMeters;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class BrokerScrape implements MultiCollector {
 
     private final Supplier<@Nullable BrokerNode> node;
     private final RequestMeters requests;
-    private final PartitionBound bound;
+    private final PartitionSeriesLimit limit;
     private final Clock clock;
 
     /**
@@ -32,7 +32,7 @@ final class BrokerScrape implements MultiCollector {
             Clock clock) {
         this.node = node;
         this.requests = requests;
-        this.bound = new PartitionBound("broker", partitionsMax);
+        this.limit = new PartitionSeriesLimit("broker", partitionsMax);
         this.clock = clock;
     }
 
@@ -42,7 +42,7 @@ final class BrokerScrape implements MultiCollector {
         BrokerNode running = node.get();
         if (running != null) {
             BrokerReading reading = BrokerReading.of(running, clock.nanoTime() / 1_000_000);
-            Detail detail = bound.detail(reading.topics(), reading.partitions().size());
+            Detail detail = limit.detail(reading.topics(), reading.partitions().size());
             BrokerSeries.write(exposition, running, reading, detail);
             CompactionSeries.write(exposition, running.compactorActivity(), reading, detail);
             TransactionSeries.write(exposition, reading, clock.nowMs());

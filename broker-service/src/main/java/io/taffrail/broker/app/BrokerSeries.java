@@ -9,8 +9,8 @@ import io.taffrail.broker.partition.Traffic;
 import io.taffrail.metrics.Exposition;
 import io.taffrail.metrics.Exposition.Counter;
 import io.taffrail.metrics.Exposition.Gauge;
-import io.taffrail.metrics.PartitionBound;
-import io.taffrail.metrics.PartitionBound.Detail;
+import io.taffrail.metrics.PartitionSeriesLimit;
+import io.taffrail.metrics.PartitionSeriesLimit.Detail;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -27,7 +27,7 @@ final class BrokerSeries {
         lags(to, reading, detail);
         disks(to, node);
         to.gauge("taffrail_stray_logs", "Log directories that belong to no replica")
-                .is(node.strayCount());
+                .add(node.strayCount());
     }
 
     private static void traffic(Exposition to, Traffic traffic, Detail detail) {
@@ -60,13 +60,13 @@ final class BrokerSeries {
                 TopicTraffic::bytesOut);
         TopicTraffic all = traffic.all();
         to.counter("taffrail_replica_bytes_in", "Bytes of record batches fetched from leaders")
-                .is(all.replicaBytesIn());
+                .add(all.replicaBytesIn());
         to.counter("taffrail_replica_bytes_out", "Bytes of record batches sent to followers")
-                .is(all.replicaBytesOut());
+                .add(all.replicaBytesOut());
         to.counter("taffrail_produce_failures", "Rejected appends, counted per partition")
-                .is(all.failedProduces());
+                .add(all.failedProduces());
         to.counter("taffrail_fetch_failures", "Rejected fetches, counted per partition")
-                .is(all.failedFetches());
+                .add(all.failedFetches());
     }
 
     private static void byTopic(
@@ -76,9 +76,9 @@ final class BrokerSeries {
             Detail detail,
             ToLongFunction<TopicTraffic> value) {
         if (detail == Detail.SUMS) {
-            counter.is(value.applyAsLong(traffic.all()));
+            counter.add(value.applyAsLong(traffic.all()));
         } else {
-            topics.forEach((topic, of) -> counter.is(value.applyAsLong(of), "topic", topic));
+            topics.forEach((topic, of) -> counter.add(value.applyAsLong(of), "topic", topic));
         }
     }
 
@@ -86,10 +86,10 @@ final class BrokerSeries {
         long leaders = reading.partitions().stream().filter(Replica::isLeader).count();
         long open = reading.partitions().stream().filter(r -> r.view() != null).count();
         to.gauge("taffrail_broker_partitions", "Partitions with a replica on this broker")
-                .is(reading.partitions().size());
-        to.gauge("taffrail_broker_leaders", "Partitions that this broker leads").is(leaders);
+                .add(reading.partitions().size());
+        to.gauge("taffrail_broker_leaders", "Partitions that this broker leads").add(leaders);
         to.gauge("taffrail_broker_open_logs", "Partitions whose log is open on this broker")
-                .is(open);
+                .add(open);
     }
 
     private static void logs(Exposition to, BrokerReading reading, Detail detail) {
@@ -97,7 +97,7 @@ final class BrokerSeries {
         Map<String, Long> ofTopics = new TreeMap<>();
         for (Replica replica : reading.partitions()) {
             if (detail == Detail.PARTITIONS) {
-                sizes.is(
+                sizes.add(
                         replica.sizeBytes(),
                         "topic",
                         replica.topic(),
@@ -109,9 +109,9 @@ final class BrokerSeries {
         }
         if (detail == Detail.TOPICS) {
             ofTopics.forEach((topic, bytes) ->
-                    sizes.is(bytes, "topic", topic, "partition", PartitionBound.ALL));
+                    sizes.add(bytes, "topic", topic, "partition", PartitionSeriesLimit.ALL));
         } else if (detail == Detail.SUMS) {
-            sizes.is(ofTopics.values().stream().mapToLong(Long::longValue).sum());
+            sizes.add(ofTopics.values().stream().mapToLong(Long::longValue).sum());
         }
     }
 
@@ -135,8 +135,8 @@ final class BrokerSeries {
             switch (detail) {
                 case PARTITIONS -> {
                     String[] labels = {"topic", replica.topic(), "partition", replica.partition()};
-                    records.is(lag.records(), labels);
-                    seconds.is(lagSeconds, labels);
+                    records.add(lag.records(), labels);
+                    seconds.add(lagSeconds, labels);
                 }
                 case TOPICS ->
                         ofTopics.computeIfAbsent(replica.topic(), _ -> new Worst())
@@ -145,7 +145,8 @@ final class BrokerSeries {
             }
         }
         ofTopics.forEach((topic, worst) ->
-                worst.write(records, seconds, "topic", topic, "partition", PartitionBound.ALL));
+                worst.write(
+                        records, seconds, "topic", topic, "partition", PartitionSeriesLimit.ALL));
         if (detail == Detail.SUMS) {
             ofAll.write(records, seconds);
         }
@@ -162,8 +163,8 @@ final class BrokerSeries {
         }
 
         void write(Gauge toRecords, Gauge toSeconds, String... labels) {
-            toRecords.is(records, labels);
-            toSeconds.is(seconds, labels);
+            toRecords.add(records, labels);
+            toSeconds.add(seconds, labels);
         }
     }
 
@@ -180,11 +181,11 @@ final class BrokerSeries {
                         "taffrail_log_directory_full",
                         "1 if the log directory rejects producers for lack of space, otherwise 0");
         for (DirectoryUse disk : node.disks()) {
-            full.is(node.isFull(disk.path()) ? 1 : 0, "directory", disk.path());
-            offline.is(disk.isOffline() ? 1 : 0, "directory", disk.path());
+            full.add(node.isFull(disk.path()) ? 1 : 0, "directory", disk.path());
+            offline.add(disk.isOffline() ? 1 : 0, "directory", disk.path());
             if (disk.totalBytes() >= 0) {
-                free.is(disk.usableBytes(), "directory", disk.path());
-                total.is(disk.totalBytes(), "directory", disk.path());
+                free.add(disk.usableBytes(), "directory", disk.path());
+                total.add(disk.totalBytes(), "directory", disk.path());
             }
         }
     }

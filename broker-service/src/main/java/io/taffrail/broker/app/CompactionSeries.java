@@ -2,11 +2,11 @@ package io.taffrail.broker.app;
 
 import io.taffrail.broker.app.BrokerReading.Replica;
 import io.taffrail.broker.storage.compact.CompactorActivity;
-import io.taffrail.broker.storage.read.CompactionStanding;
+import io.taffrail.broker.storage.read.LogCompactionStatus;
 import io.taffrail.metrics.Exposition;
 import io.taffrail.metrics.Exposition.Gauge;
-import io.taffrail.metrics.PartitionBound;
-import io.taffrail.metrics.PartitionBound.Detail;
+import io.taffrail.metrics.PartitionSeriesLimit;
+import io.taffrail.metrics.PartitionSeriesLimit.Detail;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,20 +35,20 @@ final class CompactionSeries {
 
     private static void compactor(Exposition to, CompactorActivity activity) {
         to.gauge("taffrail_compactor_dead_threads", "Dead compaction threads")
-                .is(activity.deadThreads());
-        to.counter("taffrail_compactions", "Completed log compactions").is(activity.runs());
+                .add(activity.deadThreads());
+        to.counter("taffrail_compactions", "Completed log compactions").add(activity.runs());
         to.counter("taffrail_compaction_failures", "Failed log compactions")
-                .is(activity.failures());
+                .add(activity.failures());
         to.counter("taffrail_compaction_bytes_read", "Log bytes read by compaction")
-                .is(activity.bytesRead());
+                .add(activity.bytesRead());
         to.counter("taffrail_compaction_bytes_written", "Log bytes rewritten by compaction")
-                .is(activity.bytesWritten());
+                .add(activity.bytesWritten());
         to.gauge("kafka_log_logcleaner_deadthreadcount", "Dead compaction threads")
-                .is(activity.deadThreads());
+                .add(activity.deadThreads());
         to.gauge(
                         "kafka_log_logcleaner_max_clean_time_secs",
                         "Duration of the last compaction, in seconds")
-                .is(Math.max(0, activity.lastRunMs()) / 1000.0);
+                .add(Math.max(0, activity.lastRunMs()) / 1000.0);
     }
 
     private static void logs(Exposition to, BrokerReading reading, Detail detail) {
@@ -61,39 +61,39 @@ final class CompactionSeries {
         long failedBytes = 0;
         int failed = 0;
         for (Replica replica : reading.partitions()) {
-            CompactionStanding standing = replica.compaction();
-            if (standing == null) {
+            LogCompactionStatus status = replica.compaction();
+            if (status == null) {
                 continue;
             }
-            if (standing.failure() != null) {
+            if (status.failure() != null) {
                 failed++;
-                failedBytes += standing.dirtyBytes();
+                failedBytes += status.dirtyBytes();
             } else if (replica.isCompactionDue()) {
-                dueBytes += standing.dirtyBytes();
+                dueBytes += status.dirtyBytes();
             }
             if (detail == Detail.PARTITIONS) {
-                dirty.is(
-                        standing.dirtyBytes(),
+                dirty.add(
+                        status.dirtyBytes(),
                         "topic",
                         replica.topic(),
                         "partition",
                         replica.partition());
             } else {
-                ofTopics.merge(replica.topic(), standing.dirtyBytes(), Long::sum);
+                ofTopics.merge(replica.topic(), status.dirtyBytes(), Long::sum);
             }
         }
         if (detail == Detail.TOPICS) {
             ofTopics.forEach((topic, bytes) ->
-                    dirty.is(bytes, "topic", topic, "partition", PartitionBound.ALL));
+                    dirty.add(bytes, "topic", topic, "partition", PartitionSeriesLimit.ALL));
         } else if (detail == Detail.SUMS) {
-            dirty.is(ofTopics.values().stream().mapToLong(Long::longValue).sum());
+            dirty.add(ofTopics.values().stream().mapToLong(Long::longValue).sum());
         }
         to.gauge(
                         "taffrail_compaction_due_bytes",
                         "Dirty bytes in logs that are eligible for compaction")
-                .is(dueBytes);
-        to.gauge("taffrail_uncompactable_logs", "Uncleanable logs").is(failed);
+                .add(dueBytes);
+        to.gauge("taffrail_uncompactable_logs", "Uncleanable logs").add(failed);
         to.gauge("kafka_log_logcleanermanager_uncleanable_bytes", "Dirty bytes in uncleanable logs")
-                .is(failedBytes);
+                .add(failedBytes);
     }
 }

@@ -8,7 +8,7 @@ import io.taffrail.broker.partition.Traffic;
 import io.taffrail.metrics.Exposition;
 import io.taffrail.metrics.Exposition.Counter;
 import io.taffrail.metrics.Exposition.Gauge;
-import io.taffrail.metrics.PartitionBound.Detail;
+import io.taffrail.metrics.PartitionSeriesLimit.Detail;
 import io.taffrail.metrics.RequestMeters;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,9 +71,9 @@ final class KafkaNames {
                 reading,
                 r -> r.isLeader() && r.isReassigning());
         to.counter("kafka_server_replicamanager_isrshrinks", "ISR shrinks of leader partitions")
-                .is(node.isrChanges().shrinks());
+                .add(node.isrChanges().shrinks());
         to.counter("kafka_server_replicamanager_isrexpands", "ISR expansions of leader partitions")
-                .is(node.isrChanges().expands());
+                .add(node.isrChanges().expands());
         long maxLag = 0;
         for (Replica replica : reading.partitions()) {
             var lag = replica.lag();
@@ -82,7 +82,7 @@ final class KafkaNames {
         to.gauge(
                         "kafka_server_replicafetchermanager_maxlag",
                         "Maximum follower lag on this broker, in records")
-                .is(maxLag, "clientid", "Replica");
+                .add(maxLag, "clientid", "Replica");
     }
 
     private static void count(
@@ -92,7 +92,7 @@ final class KafkaNames {
             BrokerReading reading,
             Predicate<Replica> which) {
         to.gauge("kafka_server_replicamanager_" + name, help)
-                .is(reading.partitions().stream().filter(which).count());
+                .add(reading.partitions().stream().filter(which).count());
     }
 
     private static void topics(Exposition to, Traffic traffic, Detail detail) {
@@ -160,8 +160,8 @@ final class KafkaNames {
             TopicTraffic all,
             Map<String, TopicTraffic> topics) {
         Counter counter = to.counter("kafka_server_brokertopicmetrics_" + name, help);
-        counter.is(value.applyAsLong(all));
-        topics.forEach((topic, of) -> counter.is(value.applyAsLong(of), "topic", topic));
+        counter.add(value.applyAsLong(all));
+        topics.forEach((topic, of) -> counter.add(value.applyAsLong(of), "topic", topic));
     }
 
     private static void requests(Exposition to, RequestMeters requests) {
@@ -170,9 +170,9 @@ final class KafkaNames {
                 to.summary(
                         "kafka_network_requestmetrics_totaltimems",
                         "Milliseconds from a request's last byte to its response");
-        requests.visit((api, answered, tookMs) -> {
-            count.is(answered, "request", api);
-            times.is(answered, tookMs, "request", api);
+        requests.visit((api, completed, tookMs) -> {
+            count.add(completed, "request", api);
+            times.add(completed, tookMs, "request", api);
         });
     }
 
@@ -204,19 +204,19 @@ final class KafkaNames {
         for (Replica replica : reading.partitions()) {
             String[] labels = {"topic", replica.topic(), "partition", replica.partition()};
             PartitionView view = replica.view();
-            sizes.is(replica.sizeBytes(), labels);
+            sizes.add(replica.sizeBytes(), labels);
             if (view != null) {
-                starts.is(view.log().logStartOffset(), labels);
-                ends.is(view.log().endOffset(), labels);
+                starts.add(view.log().logStartOffset(), labels);
+                ends.add(view.log().endOffset(), labels);
             }
             if (view != null && view.isLeader()) {
-                oldest.is(view.log().logStartOffset(), labels);
-                current.is(view.highWatermark(), labels);
+                oldest.add(view.log().logStartOffset(), labels);
+                current.add(view.highWatermark(), labels);
             }
             if (replica.isLeader()) {
-                lacking.is(replica.isUnderReplicated() ? 1 : 0, labels);
-                under.is(replica.isUnderMinIsr() ? 1 : 0, labels);
-                at.is(replica.isAtMinIsr() ? 1 : 0, labels);
+                lacking.add(replica.isUnderReplicated() ? 1 : 0, labels);
+                under.add(replica.isUnderMinIsr() ? 1 : 0, labels);
+                at.add(replica.isAtMinIsr() ? 1 : 0, labels);
             }
         }
     }

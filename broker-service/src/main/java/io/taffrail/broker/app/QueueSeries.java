@@ -3,8 +3,8 @@ package io.taffrail.broker.app;
 import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.metrics.Exposition;
-import io.taffrail.metrics.PartitionBound;
-import io.taffrail.metrics.PartitionBound.Detail;
+import io.taffrail.metrics.PartitionSeriesLimit;
+import io.taffrail.metrics.PartitionSeriesLimit.Detail;
 import io.taffrail.protocol.wire.QueueCounts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,12 +26,12 @@ final class QueueSeries {
         to.counter(
                         "taffrail_queue_deliveries",
                         "Records delivered to share groups, including redeliveries")
-                .is(queues.delivered());
+                .add(queues.delivered());
         to.counter("taffrail_queue_finished", "Records that share groups have finished")
-                .is(totals.accepted(), "outcome", "accepted")
-                .is(totals.deadLettered(), "outcome", "dead_lettered")
-                .is(totals.discarded(), "outcome", "discarded")
-                .is(totals.lostOffsets(), "outcome", "lost");
+                .add(totals.accepted(), "outcome", "accepted")
+                .add(totals.deadLettered(), "outcome", "dead_lettered")
+                .add(totals.discarded(), "outcome", "discarded")
+                .add(totals.lostOffsets(), "outcome", "lost");
         var records = to.gauge("taffrail_queue_records", "Unfinished records of a share group");
         var oldest =
                 to.gauge(
@@ -42,7 +42,9 @@ final class QueueSeries {
                 .forEach(each ->
                         byQueue.computeIfAbsent(
                                         detail == Detail.SUMS
-                                                ? List.of(PartitionBound.ALL, PartitionBound.ALL)
+                                                ? List.of(
+                                                        PartitionSeriesLimit.ALL,
+                                                        PartitionSeriesLimit.ALL)
                                                 : List.of(each.group(), each.partition().topic()),
                                         _ -> new ArrayList<>())
                                 .add(each.counts()));
@@ -60,7 +62,7 @@ final class QueueSeries {
                         QueueCounts::deadLettering);
         byQueue.forEach((name, counts) -> {
             states.forEach((state, count) ->
-                    records.is(
+                    records.add(
                             counts.stream().mapToLong(count).sum(),
                             "group",
                             name.get(0),
@@ -74,7 +76,7 @@ final class QueueSeries {
                             .filter(ms -> ms >= 0)
                             .min()
                             .orElse(nowMs);
-            oldest.is(
+            oldest.add(
                     Math.max(0, nowMs - sinceMs) / 1000.0,
                     "group",
                     name.get(0),

@@ -30,10 +30,10 @@ final class TransactionSeries {
             }
         }
         to.gauge("taffrail_transactions_open", "Leader partitions with an open transaction")
-                .is(open);
+                .add(open);
         to.gauge(
                         "taffrail_transactions_oldest_seconds",
                         "Age of the oldest open transaction; 0 if there is none")
-                .is(oldestMs / 1000.0);
+                .add(oldestMs / 1000.0);
     }
 }

@@ -24,19 +24,19 @@ public final class FetchersByLoop implements FollowedPartitions {
     public interface LeaderSources {
 
         /**
-         * @param turn the index of the loop; each loop has its own connection to the leader, so its
-         * requests do not wait for those of others
+         * @param loopIndex the index of the loop; each loop has its own connection to the leader,
+         *     so its requests do not wait for those of others
          */
-        LeaderSource of(NodeImage leader, int turn);
+        LeaderSource of(NodeImage leader, int loopIndex);
     }
 
     public FetchersByLoop(List<Loop> loops, LeaderSources sources, ReplicationThrottle throttle) {
         for (int i = 0; i < loops.size(); i++) {
-            int turn = i;
+            int loopIndex = i;
             byLoop.put(
                     loops.get(i),
                     new ReplicaFetchers(
-                            loops.get(i), leader -> sources.of(leader, turn), throttle));
+                            loops.get(i), leader -> sources.of(leader, loopIndex), throttle));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.taffrail.broker.link;
 
-import io.taffrail.broker.partition.LeaderAnswer;
+import io.taffrail.broker.partition.LeaderResponse;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.ReplicaPosition;
 import java.util.Map;
@@ -14,25 +14,27 @@ public interface LeaderSource {
 
     /**
      * @return the responses for some of the partitions; completes on any thread, and fails if the
-     * leader is unreachable
+     *     leader is unreachable
      */
-    CompletableFuture<Map<PartitionId, LeaderAnswer>> fetch(Round round);
+    CompletableFuture<Map<PartitionId, LeaderResponse>> fetch(Round round);
 
     /**
      * The partitions to fetch, as a delta from the previous round, because few of many thousands
      * change. The caller owns it again once the response has arrived.
+     *
      * @param changed partitions that are new or have a new position
      * @param paused partitions to omit until they change again
      * @param all every follower partition that is ready for more data at the time of the call
      */
     record Round(
-            Map<PartitionId, Wanted> changed,
+            Map<PartitionId, FetchTarget> changed,
             Set<PartitionId> paused,
-            Map<PartitionId, Wanted> all) {}
+            Map<PartitionId, FetchTarget> all) {}
 
     /**
      * A partition's next fetch position.
+     *
      * @param leaderEpoch the epoch of the leader that it follows
      */
-    record Wanted(int leaderEpoch, ReplicaPosition position) {}
+    record FetchTarget(int leaderEpoch, ReplicaPosition position) {}
 }

@@ -1,13 +1,13 @@
 package io.taffrail.broker.link;
 
+import io.taffrail.broker.link.LeaderSource.FetchTarget;
 import io.taffrail.broker.link.LeaderSource.Round;
-import io.taffrail.broker.link.LeaderSource.Wanted;
 import io.taffrail.broker.partition.FollowResult;
 import io.taffrail.broker.partition.FollowResult.Broken;
 import io.taffrail.broker.partition.FollowResult.NotFollowing;
 import io.taffrail.broker.partition.FollowResult.TryLater;
 import io.taffrail.broker.partition.FollowResult.UpTo;
-import io.taffrail.broker.partition.LeaderAnswer;
+import io.taffrail.broker.partition.LeaderResponse;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.ReplicaPosition;
@@ -48,14 +48,14 @@ final class ReplicaFetcher {
     private final Map<PartitionId, Followed> followed = new HashMap<>();
 
     // The partitions that are ready for more data, and the changes not yet sent to the leader.
-    private final Map<PartitionId, Wanted> wanted = new LinkedHashMap<>();
-    private Map<PartitionId, Wanted> changed = new LinkedHashMap<>();
+    private final Map<PartitionId, FetchTarget> targets = new LinkedHashMap<>();
+    private Map<PartitionId, FetchTarget> changed = new LinkedHashMap<>();
     private Set<PartitionId> paused = new HashSet<>();
-    private boolean isAsking;
+    private boolean isFetching;
     private boolean isClosed;
     private int inRound;
     private int round;
-    private String toldWhy = "";
+    private String lastLoggedReason = "";
 
     private static final class Followed {
         final Partition partition;
@@ -65,7 +65,7 @@ final class ReplicaFetcher {
         long highWatermark = Long.MAX_VALUE;
 
         // Until this is true, any response belongs to a request of an earlier epoch.
-        boolean isAsked;
+        boolean isRequested;
 
         Followed(Partition partition, int leaderEpoch) {
             this.partition = partition;
@@ -107,40 +107,40 @@ final class ReplicaFetcher {
         followed.clear();
     }
 
-    private void want(Followed each, ReplicaPosition next) {
+    private void setTarget(Followed each, ReplicaPosition next) {
         PartitionId id = each.partition.id();
-        var want = new Wanted(each.leaderEpoch, next);
-        wanted.put(id, want);
+        var want = new FetchTarget(each.leaderEpoch, next);
+        targets.put(id, want);
         changed.put(id, want);
         paused.remove(id);
     }
 
     /** Adds the partition to the next fetch as soon as the {@link ReplicationThrottle} allows. */
-    private void wantInTime(Followed each, ReplicaPosition next) {
+    private void setTargetAfterThrottle(Followed each, ReplicaPosition next) {
         long waitMs = isThrottled(each, next) ? throttle.waitMsAsFollower() : 0;
         if (waitMs == 0) {
-            want(each, next);
+            setTarget(each, next);
         } else {
-            loop.schedule(waitMs, () -> wantAgain(each, next));
+            loop.schedule(waitMs, () -> retryTarget(each, next));
         }
     }
 
-    private void wantAgain(Followed each, ReplicaPosition next) {
+    private void retryTarget(Followed each, ReplicaPosition next) {
         if (!isClosed && followed.get(each.partition.id()) == each) {
-            wantInTime(each, next);
-            ask();
+            setTargetAfterThrottle(each, next);
+            fetch();
         }
     }
 
     private boolean isThrottled(Followed each, ReplicaPosition next) {
         PartitionId id = each.partition.id();
-        return throttle.countsAsFollower(
+        return throttle.isThrottledAsFollower(
                 id.topicId(), id.partition(), next.fetchOffset(), each.highWatermark);
     }
 
     /** Omits the partition from fetches, because it is busy or no longer a follower. */
     private boolean pause(PartitionId id) {
-        boolean wasWanted = wanted.remove(id) != null;
+        boolean wasWanted = targets.remove(id) != null;
         if (wasWanted) {
             changed.remove(id);
             paused.add(id);
@@ -148,68 +148,69 @@ final class ReplicaFetcher {
         return wasWanted;
     }
 
-    private void ask() {
-        if (isAsking || isClosed || inRound > 0 || wanted.isEmpty()) {
+    private void fetch() {
+        if (isFetching || isClosed || inRound > 0 || targets.isEmpty()) {
             return;
         }
-        isAsking = true;
-        changed.keySet().forEach(id -> Objects.requireNonNull(followed.get(id)).isAsked = true);
-        var asking = new Round(changed, paused, Collections.unmodifiableMap(wanted));
+        isFetching = true;
+        changed.keySet().forEach(id -> Objects.requireNonNull(followed.get(id)).isRequested = true);
+        var nextRound = new Round(changed, paused, Collections.unmodifiableMap(targets));
         changed = new LinkedHashMap<>();
         paused = new HashSet<>();
-        source.fetch(asking)
-                .whenComplete((answers, failure) -> loop.execute(() -> onAnswer(answers, failure)));
+        source.fetch(nextRound)
+                .whenComplete(
+                        (responses, failure) -> loop.execute(() -> onResponse(responses, failure)));
     }
 
-    private void onAnswer(
-            @Nullable Map<PartitionId, LeaderAnswer> answers, @Nullable Throwable failure) {
+    private void onResponse(
+            @Nullable Map<PartitionId, LeaderResponse> responses, @Nullable Throwable failure) {
         if (isClosed) {
             return;
         }
-        if (answers == null) {
+        if (responses == null) {
             onUnreachable(failure);
             return;
         }
-        isAsking = false;
-        toldWhy = "";
+        isFetching = false;
+        lastLoggedReason = "";
         int thisRound = ++round;
-        answers.forEach(this::hand);
+        responses.forEach(this::dispatch);
         if (inRound > 0) {
             loop.schedule(ROUND_MS, () -> endRound(thisRound));
         } else {
-            ask();
+            fetch();
         }
     }
 
     private void onUnreachable(@Nullable Throwable failure) {
         String why = failure == null ? "" : String.valueOf(failure.getMessage());
-        if (!why.equals(toldWhy)) {
-            toldWhy = why;
+        if (!why.equals(lastLoggedReason)) {
+            lastLoggedReason = why;
             LOG.info("cannot replicate {}: {}; retrying every {} ms", leader, why, RETRY_MS);
         }
         loop.schedule(
                 RETRY_MS,
                 () -> {
-                    isAsking = false;
-                    ask();
+                    isFetching = false;
+                    fetch();
                 });
     }
 
-    private void hand(PartitionId id, LeaderAnswer answer) {
+    private void dispatch(PartitionId id, LeaderResponse response) {
         Followed each = followed.get(id);
-        Wanted asked = wanted.get(id);
-        if (each == null || asked == null || !each.isAsked || !pause(id)) {
+        FetchTarget target = targets.get(id);
+        if (each == null || target == null || !each.isRequested || !pause(id)) {
             return;
         }
-        if (answer instanceof LeaderAnswer.Records records) {
+        if (response instanceof LeaderResponse.Records records) {
             each.highWatermark = records.highWatermark();
-            if (isThrottled(each, asked.position())) {
+            if (isThrottled(each, target.position())) {
                 throttle.fetchedAsFollower(records.batches().remaining());
             }
         }
         inRound++;
         int ofRound = round;
-        CompletableFuture<FollowResult> done = each.partition.replicate(each.leaderEpoch, answer);
+        CompletableFuture<FollowResult> done = each.partition.replicate(each.leaderEpoch, response);
         done.thenAccept(result -> loop.execute(() -> onReplicated(each, result, ofRound == round)));
     }
 
@@ -217,7 +218,7 @@ final class ReplicaFetcher {
         if (thisRound == round && inRound > 0) {
             inRound = 0;
             round++;
-            ask();
+            fetch();
         }
     }
 
@@ -227,13 +228,13 @@ final class ReplicaFetcher {
         }
         if (isClosed || followed.get(each.partition.id()) != each) {
             if (!isClosed) {
-                ask();
+                fetch();
             }
             return;
         }
         switch (result) {
-            case UpTo upTo -> wantInTime(each, upTo.next());
-            case TryLater later -> loop.schedule(RETRY_MS, () -> wantAgain(each, later.next()));
+            case UpTo upTo -> setTargetAfterThrottle(each, upTo.next());
+            case TryLater later -> loop.schedule(RETRY_MS, () -> retryTarget(each, later.next()));
             // The partition registers again when it resumes following.
             case NotFollowing _ -> remove(each.partition.id());
             case Broken broken -> {
@@ -241,6 +242,6 @@ final class ReplicaFetcher {
                 remove(each.partition.id());
             }
         }
-        ask();
+        fetch();
     }
 }

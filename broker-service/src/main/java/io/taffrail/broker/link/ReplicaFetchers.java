@@ -83,19 +83,20 @@ final class ReplicaFetchers {
                             .toArray()) {
                 Running known = running.get(leaderId);
                 NodeImage now = next.node(leaderId);
-                boolean isSame = known != null && now != null && isSamePlace(known.leader(), now);
+                boolean isSame =
+                        known != null && now != null && isSameRegistration(known.leader(), now);
                 if (!isSame) {
-                    startAgain(leaderId);
+                    restart(leaderId);
                 }
             }
         });
     }
 
-    private static boolean isSamePlace(NodeImage before, NodeImage now) {
+    private static boolean isSameRegistration(NodeImage before, NodeImage now) {
         return before.epoch() == now.epoch() && before.endpoints().equals(now.endpoints());
     }
 
-    private void startAgain(int leaderId) {
+    private void restart(int leaderId) {
         Running before = running.remove(leaderId);
         if (before != null) {
             before.fetcher().close();

@@ -1,8 +1,8 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.validation.AppendResult;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import org.jspecify.annotations.Nullable;
@@ -60,13 +60,13 @@ final class AckTimeouts {
                 append.acks() == Acks.ALL && append.deadlineNs() - clock.nanoTime() <= 0;
         if (isExpired) {
             append.release().run();
-            append.answer().accept(new AppendResult.Refused(timeout()));
+            append.onResult().accept(new AppendResult.Rejected(timeout()));
         }
         return isExpired;
     }
 
-    private Rejected timeout() {
-        return new Rejected(
+    private Rejection timeout() {
+        return new Rejection(
                 ErrorCode.REQUEST_TIMED_OUT,
                 "the records were not replicated to all in-sync replicas of "
                         + id

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CoalescedWork<T> {
 
-    private final AtomicReference<@Nullable CompletableFuture<T>> underWay =
+    private final AtomicReference<@Nullable CompletableFuture<T>> inProgress =
             new AtomicReference<>();
 
     /**
@@ -19,14 +19,14 @@ public final class CoalescedWork<T> {
      */
     public CompletableFuture<T> join(Supplier<CompletableFuture<T>> begin) {
         var mine = new CompletableFuture<T>();
-        CompletableFuture<T> present = underWay.compareAndExchange(null, mine);
+        CompletableFuture<T> present = inProgress.compareAndExchange(null, mine);
         if (present != null) {
             return present;
         }
         begin.get()
                 .whenComplete((result, failure) -> {
                     // Clear first, so that a request triggered by the result starts new work.
-                    underWay.set(null);
+                    inProgress.set(null);
                     if (failure == null) {
                         mine.complete(result);
                     } else {

@@ -33,19 +33,19 @@ public final class Compactor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long RETRY_FAILED_MS = 60_000;
-    private static final long LOOK_MS = 100;
-    private static final long REST_STEP_MS = 1_000;
+    private static final long POLL_INTERVAL_MS = 100;
+    private static final long BACKOFF_STEP_MS = 1_000;
 
     private final Supplier<Collection<Partition>> partitions;
     private final Clock clock;
     private final ByteRate rate;
-    private final CompactorRecord record = new CompactorRecord();
+    private final CompactorStatistics statistics = new CompactorStatistics();
     private final CountDownLatch closing = new CountDownLatch(1);
 
     // Guarded by this.
     private final List<Thread> threads = new ArrayList<>();
     private final Map<PartitionId, Long> notBeforeMs = new HashMap<>();
-    private boolean isTold;
+    private boolean hasWarned;
 
     private volatile CompactorSettings settings;
 
@@ -67,7 +67,7 @@ public final class Compactor implements AutoCloseable {
     public synchronized void follow(CompactorSettings next) {
         settings = next;
         rate.limit(next.bytesPerS());
-        tellWhatIsMissing(next);
+        warnIfDisabled(next);
         threads.removeIf(thread -> !thread.isAlive());
         while (threads.size() < next.threads() && closing.getCount() > 0) {
             int number = threads.size();
@@ -81,13 +81,14 @@ public final class Compactor implements AutoCloseable {
     /**
      * After an upgrade from a version without compaction, an operator must enable it explicitly.
      */
-    private void tellWhatIsMissing(CompactorSettings now) {
-        boolean isToTell =
+    private void warnIfDisabled(CompactorSettings now) {
+        boolean shouldWarn =
                 !now.isAllowed()
-                        && !isTold
-                        && partitions.get().stream().anyMatch(each -> each.compacting().isWanted());
-        if (isToTell) {
-            isTold = true;
+                        && !hasWarned
+                        && partitions.get().stream()
+                                .anyMatch(each -> each.compacting().isEnabled());
+        if (shouldWarn) {
+            hasWarned = true;
             LOG.warn(
                     "log compaction is disabled until all nodes run this version and taffrail.rules is at level"
                             + " {}: kafka-features.sh --bootstrap-server … upgrade --feature taffrail.rules={}",
@@ -97,7 +98,7 @@ public final class Compactor implements AutoCloseable {
     }
 
     public CompactorActivity activity() {
-        return record.activity(settings.threads());
+        return statistics.activity(settings.threads());
     }
 
     private void run(int number) {
@@ -105,15 +106,15 @@ public final class Compactor implements AutoCloseable {
             while (number < settings.threads() && !isClosing(0)) {
                 Due next = choose();
                 if (next == null) {
-                    rest();
+                    backOff();
                 } else {
-                    compact(next.of());
+                    compact(next.partition());
                 }
             }
         } catch (StoppingException e) {
             // The logs are closing; the next start removes partial output.
         } catch (Throwable e) {
-            record.threadDied();
+            statistics.threadDied();
             LOG.error("a compaction thread died of an unexpected error: restart the broker", e);
         }
     }
@@ -121,10 +122,10 @@ public final class Compactor implements AutoCloseable {
     /**
      * Sleeps in steps, so that a shorter backoff takes effect before the longer one has elapsed.
      */
-    private void rest() {
+    private void backOff() {
         long restedMs = 0;
         do {
-            long stepMs = Math.clamp(settings.backoffMs() - restedMs, 1, REST_STEP_MS);
+            long stepMs = Math.clamp(settings.backoffMs() - restedMs, 1, BACKOFF_STEP_MS);
             if (isClosing(stepMs)) {
                 return;
             }
@@ -146,7 +147,7 @@ public final class Compactor implements AutoCloseable {
         var due = new ArrayList<Due>();
         for (Partition partition : partitions.get()) {
             PartitionCompaction compaction = partition.compacting();
-            if (compaction.isWanted()) {
+            if (compaction.isEnabled()) {
                 try {
                     Due found = await(compaction.due());
                     if (found != null) {
@@ -162,7 +163,7 @@ public final class Compactor implements AutoCloseable {
             long nowMs = clock.nowMs();
             notBeforeMs.values().removeIf(until -> until <= nowMs);
             for (Due each : due) {
-                if (notBeforeMs.putIfAbsent(each.of().id(), Long.MAX_VALUE) == null) {
+                if (notBeforeMs.putIfAbsent(each.partition().id(), Long.MAX_VALUE) == null) {
                     return each;
                 }
             }
@@ -182,13 +183,13 @@ public final class Compactor implements AutoCloseable {
                 boolean isDone = work(partition, compaction);
                 untilMs = isDone ? 0 : clock.nowMs() + settings.backoffMs();
             } finally {
-                record.ended(compaction, (clock.nanoTime() - beganNs) / 1_000_000);
+                statistics.ended(compaction, (clock.nanoTime() - beganNs) / 1_000_000);
             }
         } catch (IOException | RuntimeException e) {
             // Damage triggers a repair, which may restore values that must be compacted again.
             boolean isDamage = e instanceof DamagedLogException;
             untilMs = clock.nowMs() + (isDamage ? settings.backoffMs() : RETRY_FAILED_MS);
-            record.failed();
+            statistics.failed();
             partition.failed(e);
         } finally {
             synchronized (this) {
@@ -222,11 +223,11 @@ public final class Compactor implements AutoCloseable {
      * Polls instead of being interrupted, because an interrupt would close files that other threads
      * read.
      */
-    private <T> @Nullable T await(CompletableFuture<@Nullable T> answer)
+    private <T> @Nullable T await(CompletableFuture<@Nullable T> result)
             throws IOException, StoppingException {
         while (!isClosing(0)) {
             try {
-                return answer.get(LOOK_MS, TimeUnit.MILLISECONDS);
+                return result.get(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 // The loop is busy, or has been closed.
             } catch (InterruptedException e) {

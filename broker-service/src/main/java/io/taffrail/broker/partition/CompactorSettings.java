@@ -8,6 +8,7 @@ import io.taffrail.kernel.metadata.RulesLevels;
 
 /**
  * The broker's compaction settings, from the latest metadata.
+ *
  * @param isAllowed whether every broker can replicate a compacted log
  * @param threads the number of logs compacted concurrently; 0 disables compaction
  * @param backoffMs the pause after a check that found nothing to compact
@@ -18,7 +19,7 @@ public record CompactorSettings(
         boolean isAllowed, int threads, long backoffMs, CompactionLimits limits, long bytesPerS) {
 
     /** The key maps of all compactions together use at most the heap size divided by this. */
-    private static final int HEAP_PART = 8;
+    private static final int HEAP_DIVISOR = 8;
 
     /** Compaction is disabled while any broker may lack support for compacted logs. */
     public static CompactorSettings of(MetadataImage image, EffectiveConfigs configs) {
@@ -28,7 +29,7 @@ public record CompactorSettings(
         long keyBytes =
                 Math.min(
                         configs.brokerLong(CleanerConfigs.DEDUPE_BUFFER_SIZE),
-                        Runtime.getRuntime().maxMemory() / HEAP_PART);
+                        Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
         return new CompactorSettings(
                 isAllowed,
                 threads,

@@ -18,61 +18,63 @@ import java.util.function.Supplier;
 final class EarlyAppends {
 
     /** Matches a producer's retry backoff, so a misdirected producer loses no more than that. */
-    private static final long ASK_MS_MAX = 100;
+    private static final long REFRESH_TIMEOUT_MS = 100;
 
-    private final Supplier<CompletableFuture<Boolean>> news;
+    private final Supplier<CompletableFuture<Boolean>> refreshMetadata;
     private final Loop loop;
-    private final Consumer<List<PendingAppend>> onHeard;
+    private final Consumer<List<PendingAppend>> onRefreshed;
 
     private List<PendingAppend> held = new ArrayList<>();
-    private boolean isHeard;
+    private boolean isRefreshed;
 
     /**
-     * @param news refreshes the metadata; completes when it has been passed to the partitions
-     * @param onHeard receives the held appends, in order
+     * @param refreshMetadata refreshes the metadata; completes when it has been passed to the
+     *     partitions
+     * @param onRefreshed receives the held appends, in order
      */
     EarlyAppends(
-            Supplier<CompletableFuture<Boolean>> news,
+            Supplier<CompletableFuture<Boolean>> refreshMetadata,
             Loop loop,
-            Consumer<List<PendingAppend>> onHeard) {
-        this.news = news;
+            Consumer<List<PendingAppend>> onRefreshed) {
+        this.refreshMetadata = refreshMetadata;
         this.loop = loop;
-        this.onHeard = onHeard;
+        this.onRefreshed = onRefreshed;
     }
 
     /** Whether appends are waiting for a refresh; new appends must queue behind them. */
-    boolean isAwaited() {
+    boolean isWaiting() {
         return !held.isEmpty();
     }
 
     /**
      * Whether the current appends are the held ones, for which the refresh has already been tried.
      */
-    boolean isHeard() {
-        return isHeard;
+    boolean isRefreshed() {
+        return isRefreshed;
     }
 
     void hold(List<PendingAppend> batch) {
-        boolean isAsked = isAwaited();
+        boolean isRequested = isWaiting();
         held.addAll(batch);
-        if (!isAsked) {
-            Loop.Timer limit = loop.schedule(ASK_MS_MAX, this::letGo);
-            news.get()
+        if (!isRequested) {
+            Loop.Timer limit = loop.schedule(REFRESH_TIMEOUT_MS, this::release);
+            refreshMetadata
+                    .get()
                     .whenComplete((_, _) ->
                             loop.execute(() -> {
                                 limit.cancel();
-                                letGo();
+                                release();
                             }));
         }
     }
 
-    private void letGo() {
-        if (isAwaited()) {
+    private void release() {
+        if (isWaiting()) {
             List<PendingAppend> batch = held;
             held = new ArrayList<>();
-            isHeard = true;
-            onHeard.accept(batch);
-            isHeard = false;
+            isRefreshed = true;
+            onRefreshed.accept(batch);
+            isRefreshed = false;
         }
     }
 }

@@ -65,7 +65,7 @@ final class FollowerAppends {
     /** A caller that receives the log's position once the log is durable up to the end offset. */
     private record Waiting(
             long endOffset,
-            Function<ReplicaPosition, FollowResult> telling,
+            Function<ReplicaPosition, FollowResult> toResult,
             CompletableFuture<FollowResult> done) {}
 
     FollowerAppends(
@@ -108,17 +108,17 @@ final class FollowerAppends {
      * Completes {@code done} with the log's end position once it is durable. The leader treats a
      * fetch offset as replicated, so no position is reported earlier.
      */
-    void tell(PartitionLog log, CompletableFuture<FollowResult> done) {
+    void reportPosition(PartitionLog log, CompletableFuture<FollowResult> done) {
         finish(new NotFollowing());
         whenDurable(log, UpTo::new, done);
     }
 
     private void whenDurable(
             PartitionLog log,
-            Function<ReplicaPosition, FollowResult> telling,
+            Function<ReplicaPosition, FollowResult> toResult,
             CompletableFuture<FollowResult> done) {
         long endOffset = log.view().endOffset();
-        waiting = new Waiting(endOffset, telling, done);
+        waiting = new Waiting(endOffset, toResult, done);
         flush.onAppended(log);
         onSynced(log);
     }
@@ -136,22 +136,22 @@ final class FollowerAppends {
     }
 
     /** Completes {@code done} when the response has been applied and is durable. */
-    void take(PartitionLog log, LeaderAnswer answer, CompletableFuture<FollowResult> done) {
+    void apply(PartitionLog log, LeaderResponse response, CompletableFuture<FollowResult> done) {
         // Only one response is processed at a time: a new call ends the previous wait.
         finish(new NotFollowing());
         try {
-            switch (answer) {
-                case LeaderAnswer.Records records -> append(log, records, done);
-                case LeaderAnswer.Diverges diverges -> {
-                    truncate(log, diverges.leaders());
+            switch (response) {
+                case LeaderResponse.Records records -> append(log, records, done);
+                case LeaderResponse.Diverges diverges -> {
+                    truncate(log, diverges.leaderEpochEnd());
                     whenDurable(log, UpTo::new, done);
                 }
-                case LeaderAnswer.OutOfRange outside -> {
-                    startAgain(log, outside.logStartOffset());
+                case LeaderResponse.OutOfRange outside -> {
+                    restartAtLeaderStart(log, outside.logStartOffset());
                     whenDurable(log, UpTo::new, done);
                 }
-                case LeaderAnswer.Refused refused ->
-                        tryLater(log, refused.reason().message(), done);
+                case LeaderResponse.Rejected rejected ->
+                        tryLater(log, rejected.reason().message(), done);
             }
         } catch (MustKeepRecords e) {
             tryLater(log, "the truncation would drop committed records", done);
@@ -175,7 +175,7 @@ final class FollowerAppends {
     }
 
     private void append(
-            PartitionLog log, LeaderAnswer.Records records, CompletableFuture<FollowResult> done)
+            PartitionLog log, LeaderResponse.Records records, CompletableFuture<FollowResult> done)
             throws IOException {
         isFreshCopy |= log.view().logStartOffset() == log.view().endOffset();
         // Tombstones wait for every replica, but not for one that lost them or was added later.
@@ -190,7 +190,7 @@ final class FollowerAppends {
         int bytes = records.batches().remaining();
         if (bytes > 0) {
             AppendResult result = log.appendAsFollower(records.batches(), clock.nowMs());
-            if (result instanceof AppendResult.Refused refused) {
+            if (result instanceof AppendResult.Rejected rejected) {
                 LogView view = log.view();
                 if (view.endOffset() == records.logStartOffset()
                         && view.logStartOffset() < view.endOffset()
@@ -198,11 +198,11 @@ final class FollowerAppends {
                     // The leader's first batch may overlap records here, all of which are deleted.
                     restartAt(log, records.logStartOffset());
                 } else if (log.failure() == null
-                        && refused.rejected().reason() == ErrorCode.KAFKA_STORAGE_ERROR) {
+                        && rejected.rejected().reason() == ErrorCode.KAFKA_STORAGE_ERROR) {
                     // Retention needs both offsets to free space.
                     followOffsets(log, records);
                 }
-                tryLater(log, refused.rejected().message(), done);
+                tryLater(log, rejected.rejected().message(), done);
                 return;
             }
             traffic.onReplicated(bytes);
@@ -211,7 +211,7 @@ final class FollowerAppends {
         whenDurable(log, UpTo::new, done);
     }
 
-    private void followOffsets(PartitionLog log, LeaderAnswer.Records records) {
+    private void followOffsets(PartitionLog log, LeaderResponse.Records records) {
         long endOffset = log.view().endOffset();
         long nowMs = clock.nanoTime() / 1_000_000;
         lag = ReplicaLag.after(lag, records.highWatermark() - endOffset, nowMs);
@@ -223,7 +223,7 @@ final class FollowerAppends {
     void onSynced(PartitionLog log) {
         Waiting now = waiting;
         if (now != null && isDurable(log, now.endOffset())) {
-            finish(now.telling().apply(position(log)));
+            finish(now.toResult().apply(position(log)));
         }
     }
 
@@ -235,17 +235,19 @@ final class FollowerAppends {
         }
     }
 
-    private void truncate(PartitionLog log, EpochEnd leaders) throws IOException {
+    private void truncate(PartitionLog log, EpochEnd leaderEpochEnd) throws IOException {
         LogView view = log.view();
-        var own = view.endOffsetFor(leaders.epoch());
+        var own = view.endOffsetFor(leaderEpochEnd.epoch());
         long offset =
                 Divergence.truncationOffset(
-                        leaders, new EpochEnd(own.epoch(), own.endOffset()), view.endOffset());
+                        leaderEpochEnd,
+                        new EpochEnd(own.epoch(), own.endOffset()),
+                        view.endOffset());
         // A leader that has copied a compacted log does not know epochs without remaining records.
         protectCommitted(
                 view,
                 offset,
-                leaders.endOffset() >= highWatermark
+                leaderEpochEnd.endOffset() >= highWatermark
                         && (log.config().isCompacted() || view.compacted().cleanOffset() > 0));
         if (log.isDamagedBefore(offset) && !committed.mayDropDamaged()) {
             throw new MustKeepRecords();
@@ -255,8 +257,8 @@ final class FollowerAppends {
                 id,
                 view.endOffset(),
                 offset,
-                leaders.epoch(),
-                leaders.endOffset());
+                leaderEpochEnd.epoch(),
+                leaderEpochEnd.endOffset());
         log.truncateTo(offset, clock.nowMs());
         if (log.view().endOffset() < Math.min(offset, highWatermark)) {
             // The truncation found damage, so this replica must not remain eligible for election.
@@ -265,7 +267,7 @@ final class FollowerAppends {
         highWatermark = Math.min(highWatermark, log.view().endOffset());
     }
 
-    private void startAgain(PartitionLog log, long offset) throws IOException {
+    private void restartAtLeaderStart(PartitionLog log, long offset) throws IOException {
         protectCommitted(log.view(), offset, false);
         LOG.info(
                 "restarting the log of {} at the leader's log start offset {}: it ended at {}",

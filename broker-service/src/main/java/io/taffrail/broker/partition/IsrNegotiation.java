@@ -98,26 +98,27 @@ final class IsrNegotiation {
                 switch (outcome) {
                     case IsrProposals.Outcome.Decided decided ->
                             decided.partitionEpoch() == proposal.partitionEpoch();
-                    case IsrProposals.Outcome.Refused refused -> {
-                        LOG.info("the ISR of {} is unchanged: {}", id, refused.reason().message());
+                    case IsrProposals.Outcome.Rejected rejected -> {
+                        LOG.info("the ISR of {} is unchanged: {}", id, rejected.reason().message());
                         yield true;
                     }
                 };
         if (isOver) {
-            state.onProposalRefused(proposal, ports.stopwatchMs(), PAUSE_MS);
+            state.onProposalRejected(proposal, ports.stopwatchMs(), PAUSE_MS);
             onAdvanced.accept(state);
         }
     }
 
     /**
      * The lag of each follower by broker ID; empty if this broker is not the leader. Thread-safe.
+     *
      * @param role evaluated on the loop
      */
-    CompletableFuture<Map<Integer, FollowerLag>> lags(Supplier<Role> role) {
+    CompletableFuture<Map<Integer, FollowerLag>> lags(Supplier<ReplicaRole> role) {
         var lags = new CompletableFuture<Map<Integer, FollowerLag>>();
         loop.execute(() ->
                 lags.complete(
-                        role.get() instanceof Role.Leader leader
+                        role.get() instanceof ReplicaRole.Leader leader
                                 ? leader.state().lags(ports.stopwatchMs())
                                 : Map.of()));
         return lags;

@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.LeaderState.Proposal;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -12,6 +12,7 @@ public interface IsrProposals {
     /**
      * Retries until there is a response, because a request without one may still have been
      * accepted.
+     *
      * @param isWanted whether the leader still awaits the outcome; called on any thread
      * @param onOutcome called once, on any thread
      */
@@ -28,6 +29,6 @@ public interface IsrProposals {
         record Decided(int leaderEpoch, int partitionEpoch, List<Integer> isr) implements Outcome {}
 
         /** This proposal is definitively rejected; a later one may be accepted. */
-        record Refused(Rejected reason) implements Outcome {}
+        record Rejected(Rejection reason) implements Outcome {}
     }
 }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * nothing, so a follower that knows of the fencing stops fetching from it entirely.
  *
  * <p>Time is counted in ticks, so it stops while the process is paused: a paused broker was not
- * listening, and must not mistake the pause for lost contact. {@link #beat} is called by one
+ * listening, and must not mistake the pause for lost contact. {@link #tick} is called by one
  * thread; the other methods are thread-safe.
  */
 public final class LastContacts {
@@ -21,24 +21,24 @@ public final class LastContacts {
     private static final Logger LOG = LoggerFactory.getLogger(LastContacts.class);
 
     /** The interval between checks of all leader partitions, of which there may be ten thousand. */
-    private static final long LOOK_MS = 500;
+    private static final long CHECK_INTERVAL_MS = 500;
 
-    private final long beatMs;
+    private final long tickMs;
     private final Map<Integer, Long> fetchedMs = new ConcurrentHashMap<>();
     private volatile DeposedLeaderRule rule;
     private volatile long nowMs;
-    private volatile long servedMs;
+    private volatile long confirmedMs;
 
     // Owned by the ticking thread.
     private boolean wasPossible;
-    private long lookedMs;
+    private long checkedMs;
 
     /**
-     * @param beatMs the tick interval
+     * @param tickMs the tick interval
      */
-    public LastContacts(DeposedLeaderRule rule, long beatMs) {
+    public LastContacts(DeposedLeaderRule rule, long tickMs) {
         this.rule = rule;
-        this.beatMs = beatMs;
+        this.tickMs = tickMs;
     }
 
     /** Applies a change of the controllers' session timeout. */
@@ -47,8 +47,8 @@ public final class LastContacts {
     }
 
     /** Records a controller's confirmation that this broker may serve. */
-    public void toldToServe() {
-        servedMs = nowMs;
+    public void onConfirmed() {
+        confirmedMs = nowMs;
     }
 
     /** Records a fetch from that follower. */
@@ -58,26 +58,26 @@ public final class LastContacts {
 
     /**
      * @return whether each leader partition should check whether it has been deposed: periodically
-     * while the controllers are unreachable, and once when contact is restored
+     *     while the controllers are unreachable, and once when contact is restored
      */
-    public boolean beat() {
-        long now = nowMs + beatMs;
+    public boolean tick() {
+        long now = nowMs + tickMs;
         nowMs = now;
-        long silenceMs = now - servedMs;
+        long silenceMs = now - confirmedMs;
         boolean isPossible = rule.isPossible(silenceMs);
-        boolean isTurn = isPossible != wasPossible;
-        if (isTurn && servedMs > 0) {
-            tell(isPossible, silenceMs);
+        boolean isTransition = isPossible != wasPossible;
+        if (isTransition && confirmedMs > 0) {
+            logTransition(isPossible, silenceMs);
         }
         wasPossible = isPossible;
-        boolean isDue = isTurn || isPossible && now - lookedMs >= LOOK_MS;
+        boolean isDue = isTransition || isPossible && now - checkedMs >= CHECK_INTERVAL_MS;
         if (isDue) {
-            lookedMs = now;
+            checkedMs = now;
         }
         return isDue;
     }
 
-    private static void tell(boolean isPossible, long silenceMs) {
+    private static void logTransition(boolean isPossible, long silenceMs) {
         if (isPossible) {
             LOG.warn(
                     "no controller has confirmed this broker for {} ms: rejecting clients of the partitions it"
@@ -91,7 +91,7 @@ public final class LastContacts {
     /** Whether any in-sync follower is silent, and the controllers have been for half a session. */
     boolean mayBeDeposedSoon(int leader, List<Integer> isr) {
         long now = nowMs;
-        return rule.isPossible(2 * (now - servedMs))
+        return rule.isPossible(2 * (now - confirmedMs))
                 && isr.stream()
                         .anyMatch(id ->
                                 id != leader
@@ -103,6 +103,6 @@ public final class LastContacts {
     boolean isLikelyDeposed(int leader, List<Integer> isr) {
         long now = nowMs;
         return rule.isLikely(
-                now - servedMs, leader, isr, id -> now - fetchedMs.getOrDefault(id, 0L));
+                now - confirmedMs, leader, isr, id -> now - fetchedMs.getOrDefault(id, 0L));
     }
 }

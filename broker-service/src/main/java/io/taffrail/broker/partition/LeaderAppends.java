@@ -6,9 +6,9 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchHeader;
@@ -49,7 +49,7 @@ final class LeaderAppends {
      */
     private final List<AppendRequest> rejectedHeaders = new ArrayList<>();
 
-    private List<PendingAppend> gathered = new ArrayList<>();
+    private List<PendingAppend> pending = new ArrayList<>();
 
     /** The partition's leadership, as appends need it. Called on the loop. */
     interface Lead {
@@ -57,7 +57,7 @@ final class LeaderAppends {
         /** Opens the log if this broker is the leader and the log is not open yet. */
         LeaderAccess access();
 
-        /** See {@link LogUpkeep.Opener#defers}. */
+        /** See {@link PartitionMaintenance.Opener#defers}. */
         boolean defers(Runnable retry);
 
         /** The follower that writes must wait for, or -1. */
@@ -85,47 +85,47 @@ final class LeaderAppends {
         this.lead = lead;
         this.timeouts = new AckTimeouts(id, loop, clock, onAllReplicas);
         this.followerWait = new FollowerWait(id, clock, traffic);
-        this.earlyAppends = new EarlyAppends(ports.news(), loop, this::append);
+        this.earlyAppends = new EarlyAppends(ports.refreshMetadata(), loop, this::append);
         this.transactionStarts =
-                new TransactionStarts(loop, ports.clock(), this::append, this::refuse);
+                new TransactionStarts(loop, ports.clock(), this::append, this::reject);
         this.schemaWaits =
-                new SchemaWaits(loop, ports.schemas()::catchUp, this::append, this::refuse);
+                new SchemaWaits(loop, ports.schemas()::catchUp, this::append, this::reject);
     }
 
     /** Thread-safe. */
     void add(PendingAppend append) {
         loop.execute(() -> {
-            gathered.add(append);
-            if (gathered.size() == 1) {
-                loop.whenIdle(this::hand);
+            pending.add(append);
+            if (pending.size() == 1) {
+                loop.whenIdle(this::processPending);
             }
         });
     }
 
-    private void hand() {
-        if (lead.defers(this::hand)) {
+    private void processPending() {
+        if (lead.defers(this::processPending)) {
             return;
         }
         if (waitsForFollower()) {
-            if (!gathered.isEmpty()) {
-                loop.schedule(PACE_CHECK_MS, this::hand);
+            if (!pending.isEmpty()) {
+                loop.schedule(PACE_CHECK_MS, this::processPending);
             }
             return;
         }
-        int count = ReplicationBacklog.turnSize(gathered, lead.recompresses());
-        boolean hasMore = count < gathered.size();
-        List<PendingAppend> batch = hasMore ? gathered.subList(0, count) : gathered;
-        gathered =
+        int count = ReplicationBacklog.turnSize(pending, lead.recompresses());
+        boolean hasMore = count < pending.size();
+        List<PendingAppend> batch = hasMore ? pending.subList(0, count) : pending;
+        pending =
                 hasMore
-                        ? new ArrayList<>(gathered.subList(count, gathered.size()))
+                        ? new ArrayList<>(pending.subList(count, pending.size()))
                         : new ArrayList<>();
-        if (earlyAppends.isAwaited()) {
+        if (earlyAppends.isWaiting()) {
             earlyAppends.hold(batch);
         } else {
             append(batch);
         }
         if (hasMore) {
-            loop.execute(this::hand);
+            loop.execute(this::processPending);
         }
     }
 
@@ -134,13 +134,13 @@ final class LeaderAppends {
         if (follower < 0) {
             return false;
         }
-        gathered.removeIf(timeouts::rejectIfExpired);
+        pending.removeIf(timeouts::rejectIfExpired);
         boolean wasDelaying = followerWait.delaysResponses();
-        followerWait.hold(gathered, follower);
+        followerWait.hold(pending, follower);
         if (followerWait.delaysResponses() && !wasDelaying) {
             respondWhenCaughtUp();
         }
-        return gathered.isEmpty() || !followerWait.delaysResponses();
+        return pending.isEmpty() || !followerWait.delaysResponses();
     }
 
     private void respondWhenCaughtUp() {
@@ -162,17 +162,18 @@ final class LeaderAppends {
                     rejectedHeaders.clear();
                 }
                 long bytesBefore = state.hasFollowers() ? log.view().sizeInBytes() : 0;
-                writeInTurn(state, log, batch);
+                writeInOrder(state, log, batch);
                 if (state.hasFollowers()) {
                     backlog.onWritten(
                             log.view().endOffset(), log.view().sizeInBytes() - bytesBefore);
                 }
                 lead.onWritten(state, log);
             }
-            case LeaderAccess.NotLeading(Rejected refusal) -> refuseUnlessEarly(batch, refusal);
-            case LeaderAccess.Impaired(Rejected refusal) -> {
+            case LeaderAccess.NotLeading(Rejection rejection) ->
+                    rejectUnlessEarly(batch, rejection);
+            case LeaderAccess.Impaired(Rejection rejection) -> {
                 batch.forEach(append -> remember(append.request()));
-                refuse(batch, refusal);
+                reject(batch, rejection);
             }
         }
     }
@@ -198,21 +199,22 @@ final class LeaderAppends {
      * Rejects appends sent to a non-leader, unless a metadata refresh shows that it has become the
      * leader.
      */
-    private void refuseUnlessEarly(List<PendingAppend> batch, Rejected refusal) {
+    private void rejectUnlessEarly(List<PendingAppend> batch, Rejection rejection) {
         boolean mayHelp =
-                refusal.reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER && !earlyAppends.isHeard();
+                rejection.reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER
+                        && !earlyAppends.isRefreshed();
         if (mayHelp) {
             earlyAppends.hold(batch);
         } else {
-            refuse(batch, refusal);
+            reject(batch, rejection);
         }
     }
 
-    private void refuse(List<PendingAppend> batch, Rejected refusal) {
+    private void reject(List<PendingAppend> batch, Rejection rejection) {
         traffic.onProduced(batch.size(), batch.size(), 0, 0);
         for (PendingAppend append : batch) {
             append.release().run();
-            append.answer().accept(new Refused(refusal));
+            append.onResult().accept(new Rejected(rejection));
         }
     }
 
@@ -220,7 +222,7 @@ final class LeaderAppends {
      * Uses one write, except around preconditions: each is evaluated after all earlier appends are
      * written.
      */
-    private void writeInTurn(LeaderState state, PartitionLog log, List<PendingAppend> batch) {
+    private void writeInOrder(LeaderState state, PartitionLog log, List<PendingAppend> batch) {
         int from = 0;
         for (int i = 0; i < batch.size(); i++) {
             PendingAppend.Precondition condition = batch.get(i).precondition();
@@ -243,10 +245,10 @@ final class LeaderAppends {
      * Writes the admissible appends. Those that wait for a sync are completed by {@link
      * #acknowledge}.
      */
-    private void write(LeaderState state, PartitionLog log, List<PendingAppend> asked) {
+    private void write(LeaderState state, PartitionLog log, List<PendingAppend> requested) {
         List<PendingAppend> begun =
-                transactionStarts.isEmpty() ? asked : transactionStarts.letPass(asked);
-        List<PendingAppend> batch = schemaWaits.isEmpty() ? begun : schemaWaits.letPass(begun);
+                transactionStarts.isEmpty() ? requested : transactionStarts.filterReady(requested);
+        List<PendingAppend> batch = schemaWaits.isEmpty() ? begun : schemaWaits.filterReady(begun);
         List<PendingAppend> admitted = admit(state, batch);
         List<AppendRequest> requests = new ArrayList<>(admitted.size());
         // Read the sizes first, because the write consumes the buffers.
@@ -266,7 +268,7 @@ final class LeaderAppends {
                 transactionStarts.hold(append, transaction);
                 continue;
             }
-            if (isOfUnknownSchema(append, results[i])) {
+            if (hasUnknownSchema(append, results[i])) {
                 schemaWaits.hold(append);
                 continue;
             }
@@ -279,22 +281,22 @@ final class LeaderAppends {
                             timeouts.watch(append.deadlineNs());
                         }
                         case LEADER -> onLeader.add(append, appended);
-                        case NONE -> append.answer().accept(appended);
+                        case NONE -> append.onResult().accept(appended);
                     }
                 }
-                case Refused refused -> append.answer().accept(refused);
+                case Rejected rejected -> append.onResult().accept(rejected);
             }
         }
     }
 
     private static boolean isUnconfirmed(AppendResult result) {
-        return result instanceof Refused refused && refused.isUnconfirmed();
+        return result instanceof Rejected rejected && rejected.isUnconfirmed();
     }
 
-    private boolean isOfUnknownSchema(PendingAppend append, AppendResult result) {
-        return result instanceof Refused refused
-                && refused.isOfUnknownSchema()
-                && !schemaWaits.hasInformed(append);
+    private boolean hasUnknownSchema(PendingAppend append, AppendResult result) {
+        return result instanceof Rejected rejected
+                && rejected.hasUnknownSchema()
+                && !schemaWaits.isRefreshedFor(append);
     }
 
     /** Rejects, before the write, appends that need more in-sync replicas than there are. */
@@ -302,13 +304,13 @@ final class LeaderAppends {
         if (state.hasEnoughInSync()) {
             return batch;
         }
-        Rejected tooFew = tooFew(ErrorCode.NOT_ENOUGH_REPLICAS, state);
+        Rejection tooFew = notEnoughReplicas(ErrorCode.NOT_ENOUGH_REPLICAS, state);
         List<PendingAppend> admitted = new ArrayList<>(batch.size());
         for (PendingAppend append : batch) {
             if (append.acks() == Acks.ALL) {
                 remember(append.request());
                 append.release().run();
-                append.answer().accept(new Refused(tooFew));
+                append.onResult().accept(new Rejected(tooFew));
             } else {
                 admitted.add(append);
             }
@@ -316,8 +318,8 @@ final class LeaderAppends {
         return admitted;
     }
 
-    private Rejected tooFew(ErrorCode reason, LeaderState state) {
-        return new Rejected(
+    private Rejection notEnoughReplicas(ErrorCode reason, LeaderState state) {
+        return new Rejection(
                 reason,
                 "%s has %d in-sync replicas, but min.insync.replicas is %d"
                         .formatted(id, state.isr().size(), state.neededInSync()));
@@ -330,12 +332,12 @@ final class LeaderAppends {
     void onIsrChanged(LeaderState state) {
         if (!state.hasEnoughInSync()) {
             onAllReplicas.failTransactional(
-                    tooFew(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, state));
+                    notEnoughReplicas(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, state));
         }
     }
 
     private void count(
-            int asked, List<PendingAppend> appends, int[] sizes, AppendResult[] results) {
+            int requested, List<PendingAppend> appends, int[] sizes, AppendResult[] results) {
         long records = 0;
         long bytes = 0;
         int appended = 0;
@@ -345,15 +347,16 @@ final class LeaderAppends {
                 appended++;
                 records += done.isDuplicate() ? 0 : done.lastOffset() - done.firstOffset() + 1;
                 bytes += done.isDuplicate() ? 0 : sizes[i];
-            } else if (isUnconfirmed(results[i]) || isOfUnknownSchema(appends.get(i), results[i])) {
+            } else if (isUnconfirmed(results[i]) || hasUnknownSchema(appends.get(i), results[i])) {
                 held++;
             }
         }
-        traffic.onProduced(asked - held, asked - held - appended, records, bytes);
+        traffic.onProduced(requested - held, requested - held - appended, records, bytes);
     }
 
     /**
      * Acknowledges the appends that are durable enough.
+     *
      * @param highWatermark the offset up to which every in-sync replica has synced
      * @param durableOffset the offset up to which the leader has synced
      */
@@ -368,7 +371,7 @@ final class LeaderAppends {
     /**
      * Fails all pending appends; this broker can no longer tell whether their records will survive.
      */
-    void failAll(Rejected reason) {
+    void failAll(Rejection reason) {
         rejectedHeaders.clear();
         transactionStarts.failAll(reason);
         schemaWaits.failAll(reason);

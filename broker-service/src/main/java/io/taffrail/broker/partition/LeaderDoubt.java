@@ -1,9 +1,9 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.partition.Role.Leader;
+import io.taffrail.broker.partition.ReplicaRole.Leader;
 import io.taffrail.broker.replication.LeaderState;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class LeaderDoubt {
     private final PartitionId id;
     private final PartitionPorts ports;
     private final Loop loop;
-    private boolean isCutOff;
+    private boolean isIsolated;
 
     LeaderDoubt(PartitionId id, PartitionPorts ports, Loop loop) {
         this.id = id;
@@ -26,33 +26,34 @@ final class LeaderDoubt {
     }
 
     /** Whether the last check found the leader isolated. */
-    boolean isCutOff() {
-        return isCutOff;
+    boolean isIsolated() {
+        return isIsolated;
     }
 
     /**
      * Checks the last contacts with other nodes.
+     *
      * @return whether the result has changed
      */
-    boolean look(Role role) {
-        boolean before = isCutOff;
-        isCutOff = role instanceof Leader leader && isCutOff(leader.state());
-        return isCutOff != before;
+    boolean check(ReplicaRole role) {
+        boolean before = isIsolated;
+        isIsolated = role instanceof Leader leader && isIsolated(leader.state());
+        return isIsolated != before;
     }
 
-    private boolean isCutOff(LeaderState state) {
+    private boolean isIsolated(LeaderState state) {
         return ports.contacts().isLikelyDeposed(ports.localId(), state.isr());
     }
 
     /**
      * The error that makes clients refresh their metadata and retry; null if the leader may serve.
      */
-    @Nullable Rejected refusal() {
+    @Nullable Rejection rejection() {
         if (!ports.pauseDetector().isTrusted(loop)) {
-            return PauseDetector.refusal(id);
+            return PauseDetector.rejection(id);
         }
-        return isCutOff
-                ? new Rejected(
+        return isIsolated
+                ? new Rejection(
                         ErrorCode.NOT_LEADER_OR_FOLLOWER,
                         "this broker has lost contact with the controllers and the in-sync followers of "
                                 + id

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /** The partition state that appends and record deletions need. Confined to the partition's loop. */
 record LeaderOwner(
         PartitionParts parts,
-        Supplier<Role> roles,
+        Supplier<ReplicaRole> roles,
         LogOpening opening,
-        LogUpkeep.Opener opener,
+        PartitionMaintenance.Opener opener,
         Runnable publisher)
         implements Leadership.Owner {
 
     @Override
-    public Role role() {
+    public ReplicaRole role() {
         return roles.get();
     }
 
@@ -30,7 +30,7 @@ record LeaderOwner(
 
     @Override
     public LeaderAccess access() {
-        if (role() instanceof Role.Offline offline) {
+        if (role() instanceof ReplicaRole.Offline offline) {
             return new Impaired(offline.reason());
         }
         PartitionImage assigned = parts.assigned().get();
@@ -39,10 +39,10 @@ record LeaderOwner(
                 opener.open();
             }
         } catch (IOException e) {
-            return new Impaired(opening.refusal(e));
+            return new Impaired(opening.rejection(e));
         }
         PartitionLog log = log();
-        return log != null && role() instanceof Role.Leader leader
+        return log != null && role() instanceof ReplicaRole.Leader leader
                 ? new Granted(leader.state(), log)
                 : new NotLeading(role().notLeading(parts.id(), assigned));
     }

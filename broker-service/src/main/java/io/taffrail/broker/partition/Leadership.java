@@ -3,14 +3,14 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.partition.LeaderAccess.Granted;
 import io.taffrail.broker.partition.LeaderAccess.Impaired;
 import io.taffrail.broker.partition.LeaderAccess.NotLeading;
-import io.taffrail.broker.partition.Role.Leader;
+import io.taffrail.broker.partition.ReplicaRole.Leader;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendResult;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.runtime.Loop;
@@ -37,14 +37,14 @@ final class Leadership implements LeaderAppends.Lead {
     /** The partition, which holds the role and the log. */
     interface Owner {
 
-        Role role();
+        ReplicaRole role();
 
         @Nullable PartitionLog log();
 
         /** Opens the log if this broker is the leader and the log is not open yet. */
         LeaderAccess access();
 
-        /** See {@link LogUpkeep.Opener#defers}. */
+        /** See {@link PartitionMaintenance.Opener#defers}. */
         boolean defers(Runnable retry);
 
         /** Publishes the current view to readers. */
@@ -72,10 +72,10 @@ final class Leadership implements LeaderAppends.Lead {
     void append(PendingAppend append) {
         if (isQueueState && append.request().origin() != AppendOrigin.COORDINATOR) {
             append.release().run();
-            append.answer()
+            append.onResult()
                     .accept(
-                            new AppendResult.Refused(
-                                    new Rejected(
+                            new AppendResult.Rejected(
+                                    new Rejection(
                                             ErrorCode.INVALID_TOPIC_EXCEPTION,
                                             "only brokers can write to "
                                                     + QueueStateTopic.NAME
@@ -93,21 +93,23 @@ final class Leadership implements LeaderAppends.Lead {
         switch (access()) {
             case Granted(LeaderState state, PartitionLog log) -> {
                 if (deletions.begin(state, log, offset, timeoutMs, done)) {
-                    state.requireStart(log.view().logStartOffset(), ports.stopwatchMs());
+                    state.requireLogStartOffset(log.view().logStartOffset(), ports.stopwatchMs());
                     onAdvanced(state);
                     flush.onAppended(log);
                 }
             }
-            case NotLeading(Rejected refusal) -> done.complete(new RecordsDeleted.Not(refusal));
-            case Impaired(Rejected refusal) -> done.complete(new RecordsDeleted.Not(refusal));
+            case NotLeading(Rejection rejection) ->
+                    done.complete(new RecordsDeleted.Failed(rejection));
+            case Impaired(Rejection rejection) ->
+                    done.complete(new RecordsDeleted.Failed(rejection));
         }
     }
 
     @Override
     public LeaderAccess access() {
         LeaderAccess access = owner.access();
-        Rejected cannot = access instanceof Impaired ? null : doubt.refusal();
-        return cannot == null ? access : new Impaired(cannot);
+        Rejection rejection = access instanceof Impaired ? null : doubt.rejection();
+        return rejection == null ? access : new Impaired(rejection);
     }
 
     @Override
@@ -162,25 +164,25 @@ final class Leadership implements LeaderAppends.Lead {
      */
     private void onAdvanced(LeaderState state) {
         PartitionLog log = owner.log();
-        boolean isPresent = owner.role() instanceof Leader leader && leader.state() == state;
-        if (log == null || !isPresent) {
+        boolean isCurrent = owner.role() instanceof Leader leader && leader.state() == state;
+        if (log == null || !isCurrent) {
             return;
         }
         owner.publish();
-        Rejected cannot = doubt.refusal();
-        if (cannot == null) {
+        Rejection rejection = doubt.rejection();
+        if (rejection == null) {
             appends.acknowledge(state.highWatermark(), log.durableOffset());
             deletions.acknowledge(state, log);
             if (log.isSyncWaitingForSpace() && log.config().isSyncedBeforeAck()) {
                 appends.failAll(
-                        new Rejected(
+                        new Rejection(
                                 ErrorCode.KAFKA_STORAGE_ERROR,
                                 "the disk of "
                                         + log.directory()
                                         + " is full: free some space, or reduce retention"));
             }
         } else {
-            failAll(cannot);
+            failAll(rejection);
         }
     }
 
@@ -191,7 +193,7 @@ final class Leadership implements LeaderAppends.Lead {
         }
     }
 
-    private void failAll(Rejected reason) {
+    private void failAll(Rejection reason) {
         appends.failAll(reason);
         deletions.failAll(reason);
     }
@@ -205,7 +207,7 @@ final class Leadership implements LeaderAppends.Lead {
 
     /** Records that a follower has all records before the offset on disk. */
     void onFollowerFetch(LeaderState state, ReplicaRead read) {
-        if (doubt.isCutOff()) {
+        if (doubt.isIsolated()) {
             checkDoubt();
         }
         isr.onFollowerFetch(state, read);
@@ -216,10 +218,10 @@ final class Leadership implements LeaderAppends.Lead {
      * Checks whether this leader has probably been replaced, and if so fails the pending requests.
      */
     void checkDoubt() {
-        if (doubt.look(owner.role())) {
-            Rejected cannot = doubt.refusal();
-            if (cannot != null) {
-                failAll(cannot);
+        if (doubt.check(owner.role())) {
+            Rejection rejection = doubt.rejection();
+            if (rejection != null) {
+                failAll(rejection);
             }
             owner.publish();
         }
@@ -233,8 +235,8 @@ final class Leadership implements LeaderAppends.Lead {
     }
 
     /** Whether the last check found the leader isolated. */
-    boolean isCutOff() {
-        return doubt.isCutOff();
+    boolean isIsolated() {
+        return doubt.isIsolated();
     }
 
     /** The lag of each follower by broker ID. Thread-safe; runs on the loop. */
@@ -247,13 +249,13 @@ final class Leadership implements LeaderAppends.Lead {
         PartitionLog log = owner.log();
         if (log != null && owner.role() instanceof Leader leader) {
             // An earlier leader may have acknowledged it.
-            leader.state().requireStart(log.view().logStartOffset(), ports.stopwatchMs());
+            leader.state().requireLogStartOffset(log.view().logStartOffset(), ports.stopwatchMs());
         }
-        doubt.look(owner.role());
+        doubt.check(owner.role());
     }
 
     /** Fails the pending requests of the ending epoch with the given reason. */
-    void end(Rejected reason) {
+    void end(Rejection reason) {
         failAll(reason);
         isr.end();
     }

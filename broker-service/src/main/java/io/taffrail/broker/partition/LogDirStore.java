@@ -54,7 +54,7 @@ public final class LogDirStore implements LogStore {
     private final RecoverySummary recovered = new RecoverySummary();
 
     /** Logs that will be deleted when the sync that uses their files has finished. */
-    private final Map<PartitionName, PartitionLog> leaving = new ConcurrentHashMap<>();
+    private final Map<PartitionName, PartitionLog> pendingDeletion = new ConcurrentHashMap<>();
 
     /** Results of background recoveries, kept while their waiters run. */
     private final Map<PartitionId, Prepared> prepared = new ConcurrentHashMap<>();
@@ -81,11 +81,11 @@ public final class LogDirStore implements LogStore {
         this.usage = new DiskUsage(dirs);
         for (LogDirectory directory : dirs.directories()) {
             commits.put(directory.path(), syncs.apply(directory));
-            tell(directory);
+            logReplay(directory);
         }
     }
 
-    private static void tell(LogDirectory directory) {
+    private static void logReplay(LogDirectory directory) {
         JournalReplay.Replayed replayed = directory.replayed();
         if (replayed.damage() != null) {
             LOG.error("the journal in {} is damaged: {}", directory.path(), replayed.damage());
@@ -128,7 +128,7 @@ public final class LogDirStore implements LogStore {
                 && id.topicId().equals(holder.topicId(name))
                 && !holder.isOpen(name)
                 && !prepared.containsKey(id)
-                && !leaving.containsKey(name)
+                && !pendingDeletion.containsKey(name)
                 && work.recover(
                         name,
                         loop,
@@ -140,7 +140,7 @@ public final class LogDirStore implements LogStore {
     private Prepared recover(LogDirectory holder, PartitionId id, LogConfig config, Loop loop) {
         try {
             return work.isStopped()
-                    ? new Prepared(null, new LogLeavingException(id))
+                    ? new Prepared(null, new LogDeletionPendingException(id))
                     : new Prepared(openChecked(holder, id, config, loop), null);
         } catch (IOException e) {
             return new Prepared(null, e);
@@ -173,8 +173,8 @@ public final class LogDirStore implements LogStore {
     /** Null if the log is to be created. */
     private @Nullable LogDirectory holderOf(PartitionId id, boolean isNewHere) throws IOException {
         PartitionName name = id.name();
-        if (leaving.containsKey(name) || work.isBusy(name)) {
-            throw new LogLeavingException(id);
+        if (pendingDeletion.containsKey(name) || work.isBusy(name)) {
+            throw new LogDeletionPendingException(id);
         }
         LogDirectory holder = dirs.holderOf(name);
         if (holder != null && !id.topicId().equals(holder.topicId(name))) {
@@ -256,13 +256,14 @@ public final class LogDirStore implements LogStore {
     }
 
     @Override
-    public boolean hasTooMuch(PartitionId id, LogConfig config, long nowMs) throws IOException {
+    public boolean exceedsRetention(PartitionId id, LogConfig config, long nowMs)
+            throws IOException {
         var name = id.name();
         LogDirectory holder = dirs.holderOf(name);
         return holder != null
                 && !work.isBusy(name)
                 && id.topicId().equals(holder.topicId(name))
-                && holder.hasTooMuch(name, config, nowMs);
+                && holder.needsCleanup(name, config, nowMs);
     }
 
     @Override
@@ -319,13 +320,13 @@ public final class LogDirStore implements LogStore {
             return;
         }
         prepared.remove(id);
-        PartitionLog inUse = open == null ? leaving.get(name) : open;
+        PartitionLog inUse = open == null ? pendingDeletion.get(name) : open;
         if (inUse != null && inUse.isSyncing()) {
-            leaving.put(name, inUse);
+            pendingDeletion.put(name, inUse);
             loop.schedule(RETRY_DELETE_MS, retry);
             return;
         }
-        leaving.remove(name);
+        pendingDeletion.remove(name);
         dirs.directories().forEach(each -> each.moves().forgetMissingLog(name));
         usage.forget(id);
         LogDirectory holder = dirs.holderOf(name);
@@ -346,7 +347,7 @@ public final class LogDirStore implements LogStore {
                     } catch (IOException e) {
                         LOG.error("cannot remove the log of {} in {}", id, holder.path(), e);
                         if (e instanceof DiskFullException && inUse != null) {
-                            leaving.put(name, inUse);
+                            pendingDeletion.put(name, inUse);
                             loop.schedule(RETRY_FULL_MS, retry);
                         }
                     }
@@ -399,7 +400,7 @@ public final class LogDirStore implements LogStore {
     }
 
     @Override
-    public List<PartitionId> held() {
+    public List<PartitionId> storedPartitions() {
         return dirs.directories().stream()
                 .flatMap(each -> partitionsOf(each).stream())
                 .sorted(Comparator.comparing(PartitionId::toString))

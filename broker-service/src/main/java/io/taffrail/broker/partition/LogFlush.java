@@ -37,14 +37,14 @@ final class LogFlush {
         long unsynced = view.endOffset() - view.syncedOffset();
         if (unsynced >= config.flushMessages()
                 || log.syncedStartOffset() != view.logStartOffset()) {
-            now(log);
+            syncNow(log);
         } else if (unsynced > 0 && config.flushMs() < Long.MAX_VALUE && timer == null) {
-            timer = loop.schedule(config.flushMs(), () -> now(log));
+            timer = loop.schedule(config.flushMs(), () -> syncNow(log));
         }
     }
 
     /** Syncs the log if it is dirty. Appends made during the sync are handled afterwards. */
-    void now(PartitionLog log) {
+    void syncNow(PartitionLog log) {
         cancel();
         if (log.isDirty()) {
             store.sync(log, loop, () -> afterSync(log));
@@ -59,7 +59,7 @@ final class LogFlush {
             return;
         }
         if (log.config().isSyncedBeforeAck()) {
-            now(log);
+            syncNow(log);
         } else {
             onAppended(log);
         }

@@ -4,8 +4,8 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.kernel.disk.DiskFullException;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -27,8 +27,8 @@ final class LogOpening {
     private final LogStore store;
     private final Loop loop;
     private final boolean isNewHere;
-    private String toldWhy = "";
-    private boolean isOver;
+    private String lastLoggedReason = "";
+    private boolean isClosed;
 
     /** An action that opens the log. */
     interface Attempt {
@@ -56,7 +56,7 @@ final class LogOpening {
     }
 
     private PartitionLog open(LogConfig config, int leaderEpoch) throws IOException {
-        if (isOver) {
+        if (isClosed) {
             throw new IOException(id + " is closed");
         }
         PartitionLog log = store.open(id, isNewHere, config, loop);
@@ -74,21 +74,22 @@ final class LogOpening {
     /**
      * Runs a follower's action that needs the log, retrying while the failure is transient. Call on
      * the loop.
+     *
      * @param onBroken called if the failure is not transient
      */
     void attempt(Attempt work, Consumer<FollowResult> onBroken) {
         try {
             work.run();
-        } catch (LogLeavingException e) {
+        } catch (LogDeletionPendingException e) {
             loop.schedule(RETRY_LEAVING_MS, () -> attempt(work, onBroken));
         } catch (LogInDoubtException e) {
             // The partition resumes following when the doubt is resolved.
             onBroken.accept(new FollowResult.NotFollowing());
         } catch (DiskFullException e) {
-            refusal(e);
+            rejection(e);
             loop.schedule(RETRY_FULL_DISK_MS, () -> attempt(work, onBroken));
         } catch (IOException e) {
-            onBroken.accept(new FollowResult.Broken(refusal(e).message()));
+            onBroken.accept(new FollowResult.Broken(rejection(e).message()));
         }
     }
 
@@ -98,17 +99,17 @@ final class LogOpening {
         return Math.clamp(known, log.logStartOffset(), log.endOffset());
     }
 
-    Rejected refusal(IOException e) {
+    Rejection rejection(IOException e) {
         String why = String.valueOf(e.getMessage());
-        boolean isWorthTelling =
-                !(e instanceof LogLeavingException || e instanceof LogInDoubtException)
-                        && !why.equals(toldWhy);
-        if (isWorthTelling) {
+        boolean shouldLog =
+                !(e instanceof LogDeletionPendingException || e instanceof LogInDoubtException)
+                        && !why.equals(lastLoggedReason);
+        if (shouldLog) {
             // Log each reason once, because producers retry many times per second.
-            toldWhy = why;
+            lastLoggedReason = why;
             LOG.error("cannot open the log of {}", id, e);
         }
-        return new Rejected(
+        return new Rejection(
                 e instanceof LogInDoubtException
                         ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                         : ErrorCode.KAFKA_STORAGE_ERROR,
@@ -117,6 +118,6 @@ final class LogOpening {
 
     /** Prevents the log from being opened again, because the partition is closed or removed. */
     void end() {
-        isOver = true;
+        isClosed = true;
     }
 }

@@ -19,9 +19,10 @@ public interface LogStore {
 
     /**
      * Opens the partition's existing log, or creates it in the directory with the fewest logs.
+     *
      * @param isNewHere whether no earlier run of this node can have had the log. Otherwise no log
-     * is created while a directory that may hold it is unavailable: an empty log would hide all
-     * records and reuse their offsets
+     *     is created while a directory that may hold it is unavailable: an empty log would hide all
+     *     records and reuse their offsets
      * @param loop the calling loop, which will own the log
      */
     PartitionLog open(PartitionId id, boolean isNewHere, LogConfig config, Loop loop)
@@ -30,6 +31,7 @@ public interface LogStore {
     /**
      * Runs the slow part of {@link #open} or {@link #inspect} outside the loop: recovering the log,
      * or deleting its predecessor. Call on the log's loop.
+     *
      * @param retry runs on the loop afterwards
      * @return false if there is nothing to wait for
      */
@@ -41,7 +43,7 @@ public interface LogStore {
      * Whether the partition has a closed local log that exceeds its retention limits. Call on the
      * loop that would own the log.
      */
-    boolean hasTooMuch(PartitionId id, LogConfig config, long nowMs) throws IOException;
+    boolean exceedsRetention(PartitionId id, LogConfig config, long nowMs) throws IOException;
 
     /** The size of a log that is not open; 0 if it is missing or unreadable. Thread-safe. */
     default long closedSizeBytes(PartitionId id) {
@@ -54,8 +56,9 @@ public interface LogStore {
     /**
      * Makes the log's current contents durable, along with anything appended before the sync
      * starts.
+     *
      * @param onSynced called on the loop after the log's synced offset has advanced; not called
-     * after a disk failure, which the store reports separately
+     *     after a disk failure, which the store reports separately
      */
     void sync(PartitionLog log, Loop loop, Runnable onSynced);
 
@@ -64,6 +67,7 @@ public interface LogStore {
 
     /**
      * Deletes the log's files, after any sync in progress. Call on the log's loop.
+     *
      * @param open the log, if it is open
      */
     void delete(PartitionId id, @Nullable PartitionLog open, Loop loop);
@@ -78,10 +82,11 @@ public interface LogStore {
     void adopt(PartitionId id, StrayLog stray) throws IOException;
 
     /** All logs on disk, open or not. */
-    List<PartitionId> held();
+    List<PartitionId> storedPartitions();
 
     /**
      * Call before the partitions apply an image.
+     *
      * @param unsyncedTopics the topics that acknowledge without a sync as of this image
      */
     void follow(MetadataImage image, Set<UUID> unsyncedTopics);

@@ -1,16 +1,16 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.partition.Role.Follower;
-import io.taffrail.broker.partition.Role.Leader;
-import io.taffrail.broker.partition.Role.Offline;
-import io.taffrail.broker.partition.Role.Unopened;
+import io.taffrail.broker.partition.ReplicaRole.Follower;
+import io.taffrail.broker.partition.ReplicaRole.Leader;
+import io.taffrail.broker.partition.ReplicaRole.Offline;
+import io.taffrail.broker.partition.ReplicaRole.Unopened;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.producer.ActiveProducer;
-import io.taffrail.broker.storage.read.CompactionStanding;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.read.LogCompactionStatus;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
@@ -35,19 +35,19 @@ public final class Partition {
     private final TopicTraffic traffic;
     private final Leadership leading;
     private final FollowerAppends following;
-    private final Following replicating;
+    private final FollowerReplication replicating;
     private final LogFlush flush;
     private final ReplicaRepair repair;
-    private final LogUpkeep upkeep;
+    private final PartitionMaintenance maintenance;
     private final PartitionCompaction compacting;
-    private final LogUse use;
+    private final LogQueries queries;
     private final ReplicaCheck check;
 
     // Owned by the loop.
     private PartitionImage assigned;
     private LogConfig config;
     private int minInSyncReplicas;
-    private Role role = new Unopened();
+    private ReplicaRole role = new Unopened();
     private @Nullable PartitionLog log;
 
     Partition(
@@ -67,16 +67,24 @@ public final class Partition {
         this.minInSyncReplicas = minInSyncReplicas;
         this.traffic = ports.traffic().of(id.topic());
         var opener = new Opener();
-        this.use = new LogUse(loop, opener, this::publish);
+        this.queries = new LogQueries(loop, opener, this::publish);
         this.flush = new LogFlush(ports.store(), loop, this::onSynced);
-        this.upkeep = new LogUpkeep(id, ports, opening, () -> log, opener, flush, this::publish);
+        this.maintenance =
+                new PartitionMaintenance(
+                        id, ports, opening, () -> log, opener, flush, this::publish);
         var parts =
                 new PartitionParts(
-                        id, ports, loop, published, () -> log, () -> assigned, upkeep::afterChange);
+                        id,
+                        ports,
+                        loop,
+                        published,
+                        () -> log,
+                        () -> assigned,
+                        maintenance::afterChange);
         this.check = new ReplicaCheck(parts, () -> this.config, this::onDoubtResolved);
         this.following = new FollowerAppends(id, ports.clock(), flush, traffic, check);
         this.replicating =
-                new Following(
+                new FollowerReplication(
                         loop, opening, () -> log, opener, this::follows, following, this::publish);
         this.leading =
                 new Leadership(
@@ -134,7 +142,7 @@ public final class Partition {
     /** Opens the log if necessary. Thread-safe; completes on the loop. */
     public CompletableFuture<PartitionView> open() {
         PartitionView current = published.view();
-        return current != null ? CompletableFuture.completedFuture(current) : use.view();
+        return current != null ? CompletableFuture.completedFuture(current) : queries.view();
     }
 
     /** Appends in call order. Thread-safe; the result is delivered on the loop. */
@@ -157,29 +165,29 @@ public final class Partition {
         } else if (!isSameEpoch && !(role instanceof Offline)) {
             // A leader change does not bring a partition on a failed disk back online.
             leading.end(
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.NOT_LEADER_OR_FOLLOWER,
                             "the leader of %s changed in epoch %d"
                                     .formatted(id, image.leaderEpoch())));
             following.end();
             takeRole();
-            announce();
+            updateFetchers();
         }
         check.review();
     }
 
     /** Call once, on the loop, after creating the partition. */
     void begin() {
-        announce();
+        updateFetchers();
         check.review();
     }
 
     /** Notifies the fetchers of the leader to follow, if any. */
-    private void announce() {
+    private void updateFetchers() {
         if (assigned.hasLeader() && isFollower()) {
-            ports.followings().follow(this, assigned.leader(), assigned.leaderEpoch());
+            ports.fetchers().follow(this, assigned.leader(), assigned.leaderEpoch());
         } else {
-            ports.followings().unfollow(this);
+            ports.fetchers().unfollow(this);
         }
     }
 
@@ -190,7 +198,7 @@ public final class Partition {
             return;
         }
         long highWatermark = opening.knownHighWatermark(published.view(), opened.view());
-        role = Role.of(ports, assigned, opened, highWatermark, minInSyncReplicas);
+        role = ReplicaRole.of(ports, assigned, opened, highWatermark, minInSyncReplicas);
         leading.onRole();
         switch (role) {
             case Leader leader -> flush.onAppended(opened);
@@ -200,7 +208,7 @@ public final class Partition {
         publish();
     }
 
-    private final class Opener implements LogUpkeep.Opener {
+    private final class Opener implements PartitionMaintenance.Opener {
         @Override
         public PartitionLog open() throws IOException {
             return openLog();
@@ -231,9 +239,9 @@ public final class Partition {
     }
 
     private void onDoubtResolved() {
-        announce();
+        updateFetchers();
         // Fetches wait for the log to open.
-        var unused = use.view();
+        var unused = queries.view();
     }
 
     private void onSynced() {
@@ -259,12 +267,12 @@ public final class Partition {
                         ? leader.state().highWatermark()
                         : following.highWatermark());
         return published.publish(
-                opened.view(), role, following.highWatermark(), leading.isCutOff());
+                opened.view(), role, following.highWatermark(), leading.isIsolated());
     }
 
     /** The log's compaction status; null if it is not open or not compacted. Thread-safe. */
-    public @Nullable CompactionStanding compaction() {
-        return compacting.standing();
+    public @Nullable LogCompactionStatus compaction() {
+        return compacting.status();
     }
 
     /** The compactor's interface to this partition. */
@@ -275,12 +283,13 @@ public final class Partition {
     /**
      * Reports a failed read, so that damaged batches are fetched from another replica. Thread-safe.
      */
-    public void onUnreadable(IOException met) {
-        repair.onUnreadable(met);
+    public void onUnreadable(IOException cause) {
+        repair.onUnreadable(cause);
     }
 
     /**
      * Records that a follower has all records before the offset on disk. Thread-safe.
+     *
      * @param leaderEpoch the epoch in which its log was found to match the leader's
      */
     public void onFollowerFetch(int leaderEpoch, ReplicaRead read) {
@@ -305,8 +314,8 @@ public final class Partition {
      * Applies a response from the leader of that epoch. Thread-safe; completes when the data is on
      * disk.
      */
-    public CompletableFuture<FollowResult> replicate(int leaderEpoch, LeaderAnswer answer) {
-        return replicating.take(leaderEpoch, answer);
+    public CompletableFuture<FollowResult> replicate(int leaderEpoch, LeaderResponse response) {
+        return replicating.apply(leaderEpoch, response);
     }
 
     private boolean follows(int leaderEpoch) {
@@ -321,14 +330,14 @@ public final class Partition {
      * Takes the partition offline after a disk failure; all later requests are rejected. Call on
      * the loop.
      */
-    void goOffline(Rejected reason) {
+    void goOffline(Rejection reason) {
         check.onDiskFailed();
         role = new Offline(reason);
         leading.onRole();
         leading.end(reason);
         following.end();
         publish();
-        announce();
+        updateFetchers();
         published.wakeAll();
     }
 
@@ -342,6 +351,7 @@ public final class Partition {
     /**
      * Advances the log start offset for a DeleteRecords request. Completes on the loop when all
      * in-sync replicas have the new log start offset on disk.
+     *
      * @param offset at most the high watermark, or -1 for the high watermark
      */
     public CompletableFuture<RecordsDeleted> deleteRecordsBefore(long offset, long timeoutMs) {
@@ -352,20 +362,20 @@ public final class Partition {
 
     /** The log's active idempotent producers. Completes on the loop. */
     public CompletableFuture<List<ActiveProducer>> activeProducers() {
-        return use.ask(PartitionLog::activeProducers);
+        return queries.query(PartitionLog::activeProducers);
     }
 
     /** Applies retention, even if the log has not been opened since startup. Call on the loop. */
     void maintain(long producerExpirationMs) {
         if (!(role instanceof Offline)) {
-            upkeep.maintain(config, producerExpirationMs);
+            maintenance.maintain(config, producerExpirationMs);
         }
     }
 
     /** Runs deferred syncs and file deletions. Call on the loop. */
     void tidy(long producerExpirationMs) {
         if (!(role instanceof Offline)) {
-            upkeep.tidy(producerExpirationMs);
+            maintenance.tidy(producerExpirationMs);
         }
     }
 
@@ -390,8 +400,8 @@ public final class Partition {
      * Removes the partition because its topic was deleted or its replica was reassigned. Call on
      * the loop.
      */
-    void remove(LogFate fate) {
-        fate.apply(ports.store(), id, end(id + " is no longer on this broker"), loop);
+    void remove(LogDisposition disposition) {
+        disposition.apply(ports.store(), id, end(id + " is no longer on this broker"), loop);
     }
 
     ReplicaCheck check() {
@@ -400,7 +410,7 @@ public final class Partition {
 
     /** Releases the log, which is about to be replaced. Call on the loop. */
     void forgetLog() {
-        leading.end(new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " gets a new log"));
+        leading.end(new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " gets a new log"));
         flush.cancel();
         role = new Unopened();
         log = null;
@@ -411,7 +421,7 @@ public final class Partition {
     private @Nullable PartitionLog end(String why) {
         opening.end();
         check.end();
-        goOffline(new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, why));
+        goOffline(new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, why));
         flush.cancel();
         PartitionLog opened = log;
         log = null;

@@ -6,7 +6,7 @@ import io.taffrail.broker.storage.compact.CompactionLimits;
 import io.taffrail.broker.storage.compact.DirtyPart;
 import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.log.PartitionLog;
-import io.taffrail.broker.storage.read.CompactionStanding;
+import io.taffrail.broker.storage.read.LogCompactionStatus;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -36,25 +36,25 @@ public final class PartitionCompaction {
     private final Consumer<IOException> onUnreadable;
     private final Runnable onReplaced;
 
-    private volatile boolean isWanted;
+    private volatile boolean isEnabled;
     private volatile @Nullable String failure;
 
     /** The dirty part of a log that is due for compaction. */
-    public record Due(PartitionCompaction of, DirtyPart dirty) {}
+    public record Due(PartitionCompaction partition, DirtyPart dirty) {}
 
     /**
      * @param onUnreadable notified of damage, which may be repairable from another replica
      */
-    PartitionCompaction(PartitionParts of, Consumer<IOException> onUnreadable) {
-        this.id = of.id();
-        this.clock = of.ports().clock();
-        this.store = of.ports().store();
-        this.loop = of.loop();
-        this.published = of.published();
-        this.log = of.log();
-        this.assigned = of.assigned();
+    PartitionCompaction(PartitionParts parts, Consumer<IOException> onUnreadable) {
+        this.id = parts.id();
+        this.clock = parts.ports().clock();
+        this.store = parts.ports().store();
+        this.loop = parts.loop();
+        this.published = parts.published();
+        this.log = parts.log();
+        this.assigned = parts.assigned();
         this.onUnreadable = onUnreadable;
-        this.onReplaced = of.onChanged();
+        this.onReplaced = parts.onChanged();
     }
 
     public PartitionId id() {
@@ -63,18 +63,18 @@ public final class PartitionCompaction {
 
     /** Applies new topic settings. */
     void configure(LogConfig config) {
-        isWanted = config.isCompacted();
+        isEnabled = config.isCompacted();
     }
 
     /** Whether the topic's cleanup policy includes compaction. */
-    boolean isWanted() {
-        return isWanted;
+    boolean isEnabled() {
+        return isEnabled;
     }
 
     /** The compaction status; null if the log is not open or the topic is not compacted. */
-    @Nullable CompactionStanding standing() {
+    @Nullable LogCompactionStatus status() {
         PartitionView view = published.view();
-        return view == null || !isWanted ? null : view.log().compaction(failure);
+        return view == null || !isEnabled ? null : view.log().compaction(failure);
     }
 
     private <T> CompletableFuture<@Nullable T> onLoop(OnLog<T> work) {
@@ -137,9 +137,9 @@ public final class PartitionCompaction {
     }
 
     /** Swaps in the finished segments; null or false if the log has changed too much. */
-    public CompletableFuture<@Nullable Boolean> replace(LogCompaction by) {
+    public CompletableFuture<@Nullable Boolean> replace(LogCompaction compaction) {
         return onLoop(opened -> {
-            boolean isDone = opened.compactions().replace(by, clock.nowMs());
+            boolean isDone = opened.compactions().replace(compaction, clock.nowMs());
             onReplaced.run();
             return isDone;
         });

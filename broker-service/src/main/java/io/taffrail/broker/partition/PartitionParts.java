@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The partition state that repair and compaction need.
+ *
  * @param loop owns the log
  * @param log supplies null while the log is not open
  * @param assigned the partition's current metadata

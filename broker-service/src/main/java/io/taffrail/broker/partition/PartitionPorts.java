@@ -9,12 +9,13 @@ import java.util.function.Supplier;
 
 /**
  * The dependencies shared by all partitions of a broker.
+ *
  * @param peers reads from other replicas
  * @param contacts the last contacts with controllers and followers
  * @param isActive whether the controller allows a broker to serve
  * @param nodeEpoch the epoch of this broker's registration
- * @param news refreshes the metadata from the controller; completes when it has been passed to
- * every partition, or with false if there is no response
+ * @param refreshMetadata refreshes the metadata from the controller; completes when it has been
+ *     passed to every partition, or with false if there is no response
  * @param replicaLagMaxMs {@code replica.lag.time.max.ms}
  * @param traffic counts inbound and outbound traffic
  * @param disk receives append latencies
@@ -26,13 +27,13 @@ public record PartitionPorts(
         LogStore store,
         IsrProposals proposals,
         ReplicaReports reports,
-        FollowedPartitions followings,
+        FollowedPartitions fetchers,
         PeerRecords peers,
         PauseDetector pauseDetector,
         LastContacts contacts,
         IntPredicate isActive,
         LongSupplier nodeEpoch,
-        Supplier<CompletableFuture<Boolean>> news,
+        Supplier<CompletableFuture<Boolean>> refreshMetadata,
         LongSupplier replicaLagMaxMs,
         Traffic traffic,
         DiskObserver disk,

@@ -5,13 +5,14 @@ import io.taffrail.broker.storage.read.LogView;
 
 /**
  * An immutable snapshot of a partition, for readers on any thread.
+ *
  * @param highWatermark the first offset that is not visible to consumers
  * @param leaderEpoch the leader epoch known to this broker; -1 if the partition is offline
  * @param isLeader whether this broker is the leader
  * @param isSettled whether the high watermark has reached the start offset of the leader's epoch;
- * until then, a previous leader may have exposed more than this one knows to be replicated
- * @param isCutOff whether this leader is isolated and has probably been replaced, so clients should
- * look for the new one
+ *     until then, a previous leader may have exposed more than this one knows to be replicated
+ * @param isIsolated whether this leader is isolated and has probably been replaced, so clients
+ *     should look for the new one
  */
 public record PartitionView(
         LogView log,
@@ -19,11 +20,16 @@ public record PartitionView(
         int leaderEpoch,
         boolean isLeader,
         boolean isSettled,
-        boolean isCutOff) {
+        boolean isIsolated) {
 
-    static PartitionView ofLeader(LogView log, LeaderState state, boolean isCutOff) {
+    static PartitionView ofLeader(LogView log, LeaderState state, boolean isIsolated) {
         return new PartitionView(
-                log, state.highWatermark(), state.leaderEpoch(), true, state.isSettled(), isCutOff);
+                log,
+                state.highWatermark(),
+                state.leaderEpoch(),
+                true,
+                state.isSettled(),
+                isIsolated);
     }
 
     static PartitionView ofFollower(LogView log, long highWatermark, int leaderEpoch) {

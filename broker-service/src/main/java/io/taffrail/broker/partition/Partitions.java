@@ -6,8 +6,8 @@ import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -57,7 +57,7 @@ public final class Partitions {
 
     /**
      * @param loops the loops over which the partitions are distributed; a partition never changes
-     * its loop
+     *     its loop
      * @param configs the settings in effect on this node
      */
     public Partitions(
@@ -127,14 +127,14 @@ public final class Partitions {
      * The error for a partition that is not found here. Before the first image, any topic may
      * exist.
      */
-    public ErrorCode absence(String topic, int partition) {
+    public ErrorCode notFoundError(String topic, int partition) {
         return image != MetadataImage.EMPTY && image.partition(topic, partition) == null
                 ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
                 : ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
 
     /** The error for a partition that is not found here. */
-    public ErrorCode absence(UUID topicId, int partition) {
+    public ErrorCode notFoundError(UUID topicId, int partition) {
         if (image == MetadataImage.EMPTY) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
@@ -162,7 +162,7 @@ public final class Partitions {
      * offsets to new records, and the two could not be distinguished.
      */
     public void follow(MetadataImage next) {
-        if (!isOfThisRun(next)) {
+        if (!includesCurrentRegistration(next)) {
             return;
         }
         MetadataImage before = image;
@@ -193,7 +193,7 @@ public final class Partitions {
                                 .collect(Collectors.toSet()));
         // Remove old logs first, so that a new topic with the same name can use the directory.
         if (before == MetadataImage.EMPTY) {
-            ports.store().held().forEach(id -> sweep(next, id, effective));
+            ports.store().storedPartitions().forEach(id -> sweep(next, id, effective));
         }
         for (TopicImage topic : before.topics()) {
             if (next.topic(topic.id()) == null) {
@@ -204,7 +204,7 @@ public final class Partitions {
         }
         changed.forEach(topic -> follow(next, topic, effective, cluster));
         image = next;
-        if (hasNodeThatServesAnew(before, next)) {
+        if (hasNewlyActiveNode(before, next)) {
             // That node may have caught up already and become eligible for the ISR only now.
             checkIsrs();
         }
@@ -217,8 +217,8 @@ public final class Partitions {
      * Why the sender must not write to the partition, or null. Nodes identify themselves from level
      * 6.
      */
-    public @Nullable Rejected objectionToWriter(Partition partition, BooleanSupplier isNode) {
-        Rejected reserved = StateTopics.writeObjection(partition.id().topic());
+    public @Nullable Rejection writeRejection(Partition partition, BooleanSupplier isNode) {
+        Rejection reserved = StateTopics.writeRejection(partition.id().topic());
         return reserved == null
                         || isNode.getAsBoolean()
                         || image.featureLevel(RulesLevels.FEATURE) < RulesLevels.ACCOUNTS
@@ -238,16 +238,17 @@ public final class Partitions {
         boolean isCompacted =
                 next.topic(id.topic()) != null
                         && LogConfigs.of(effective, id.topic()).isCompacted();
-        LogFate fate = LogFate.of(next, id, localId, store.isMetadataVerified(), isCompacted);
-        if (fate instanceof LogFate.Delete(String why)) {
+        LogDisposition disposition =
+                LogDisposition.of(next, id, localId, store.isMetadataVerified(), isCompacted);
+        if (disposition instanceof LogDisposition.Delete(String why)) {
             LOG.info("deleting the log of {}: {}", id, why);
         }
-        if (!(fate instanceof LogFate.Keep)) {
-            loop.execute(() -> fate.apply(store, id, null, loop));
+        if (!(disposition instanceof LogDisposition.Keep)) {
+            loop.execute(() -> disposition.apply(store, id, null, loop));
         }
     }
 
-    private static boolean hasNodeThatServesAnew(MetadataImage before, MetadataImage next) {
+    private static boolean hasNewlyActiveNode(MetadataImage before, MetadataImage next) {
         for (NodeImage node : next.nodes()) {
             NodeImage known = before.node(node.id());
             boolean isSame = known == node || known != null && known.isActive();
@@ -258,14 +259,14 @@ public final class Partitions {
         return false;
     }
 
-    private boolean isOfThisRun(MetadataImage next) {
+    private boolean includesCurrentRegistration(MetadataImage next) {
         long registration = ports.nodeEpoch().getAsLong();
         return registration >= 0 && next.appliedIndex() >= registration;
     }
 
     /**
      * @param cluster the settings without this node's overrides, which the controllers use for
-     * elections
+     *     elections
      */
     private void follow(
             MetadataImage next,
@@ -303,7 +304,7 @@ public final class Partitions {
             return config;
         }
         RecordCheck check = ports.schemas().checkOf(topic.name(), effective);
-        return check == null ? config : config.change().recordCheck(check).done();
+        return check == null ? config : config.toBuilder().recordCheck(check).build();
     }
 
     private void create(
@@ -335,14 +336,15 @@ public final class Partitions {
         if (gone == null) {
             return;
         }
-        LogFate fate = LogFate.of(next, gone.id(), localId, true, mayBeOutdated);
-        if (fate instanceof LogFate.Keep) {
+        LogDisposition disposition =
+                LogDisposition.of(next, gone.id(), localId, true, mayBeOutdated);
+        if (disposition instanceof LogDisposition.Keep) {
             return;
         }
         byId.remove(new ById(topic.id(), partition.partition()));
         // A topic with the same name may exist already, so remove only this instance.
         byName.remove(new ByName(topic.name(), partition.partition()), gone);
-        gone.loop().execute(() -> gone.remove(fate));
+        gone.loop().execute(() -> gone.remove(disposition));
     }
 
     /** Completes when the partitions have run all tasks submitted so far. Thread-safe. */
@@ -355,7 +357,7 @@ public final class Partitions {
 
     /** Takes the partitions of a failed directory offline. Thread-safe. */
     public void goOffline(Collection<PartitionId> ids, String why) {
-        var reason = new Rejected(ErrorCode.KAFKA_STORAGE_ERROR, why);
+        var reason = new Rejection(ErrorCode.KAFKA_STORAGE_ERROR, why);
         failed.addAll(ids);
         for (PartitionId id : ids) {
             Partition partition = find(id.topicId(), id.partition());
@@ -369,7 +371,7 @@ public final class Partitions {
      * Whether this broker leads a partition on a failed disk that another replica could lead. Such
      * a broker must be fenced so that leadership moves. Thread-safe.
      */
-    public boolean leadsInVain() {
+    public boolean leadsOfflinePartition() {
         if (ports.store().reportsReplicas()) {
             // Each of these partitions reports its own failure, and the other disks remain in
             // service.
@@ -412,11 +414,11 @@ public final class Partitions {
         onLeaders(partition -> partition.leading().checkDoubt());
     }
 
-    private void onLeaders(Consumer<Partition> look) {
+    private void onLeaders(Consumer<Partition> check) {
         for (Partition partition : all()) {
             PartitionView view = partition.view();
             if (view != null && view.isLeader()) {
-                partition.loop().execute(() -> look.accept(partition));
+                partition.loop().execute(() -> check.accept(partition));
             }
         }
     }

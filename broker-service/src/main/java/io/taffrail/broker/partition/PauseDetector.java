@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.Collection;
@@ -21,50 +21,51 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class PauseDetector {
 
     private final Clock clock;
-    private final AtomicInteger suspicions = new AtomicInteger();
-    private final Map<Loop, Integer> assured = new ConcurrentHashMap<>();
+    private final AtomicInteger pauseCount = new AtomicInteger();
+    private final Map<Loop, Integer> confirmed = new ConcurrentHashMap<>();
     private volatile long silenceMaxNs;
-    private volatile long lastBeatNs;
+    private volatile long lastTickNs;
 
     /**
      * @param silenceMaxMs the maximum time between ticks; well below the timeout after which the
-     * controller moves an unresponsive node's leaderships
+     *     controller moves an unresponsive node's leaderships
      */
     public PauseDetector(Clock clock, long silenceMaxMs) {
         this.clock = clock;
         this.silenceMaxNs = silenceMaxMs * 1_000_000;
-        this.lastBeatNs = clock.nanoTime();
+        this.lastTickNs = clock.nanoTime();
     }
 
     /** Changes the maximum time between ticks. */
-    public void allow(long silenceMaxMs) {
+    public void setPauseLimit(long silenceMaxMs) {
         silenceMaxNs = silenceMaxMs * 1_000_000;
     }
 
     /**
      * Call several times per allowed interval.
+     *
      * @return whether the metadata is untrusted and must be refreshed from the controller
      */
-    public boolean beat() {
-        notice();
-        lastBeatNs = clock.nanoTime();
-        return suspicions.get() > 0 && !isAssuredEverywhere();
+    public boolean tick() {
+        detectPause();
+        lastTickNs = clock.nanoTime();
+        return pauseCount.get() > 0 && !isConfirmedOnAllLoops();
     }
 
-    private boolean isAssuredEverywhere() {
-        int now = suspicions.get();
-        return !assured.isEmpty() && assured.values().stream().allMatch(each -> each == now);
+    private boolean isConfirmedOnAllLoops() {
+        int now = pauseCount.get();
+        return !confirmed.isEmpty() && confirmed.values().stream().allMatch(each -> each == now);
     }
 
-    private void notice() {
-        long last = lastBeatNs;
+    private void detectPause() {
+        long last = lastTickNs;
         boolean isLate = clock.nanoTime() - last > silenceMaxNs;
         if (isLate) {
             synchronized (this) {
                 // Only one of the threads that detect the same pause counts it.
-                if (lastBeatNs == last) {
-                    suspicions.incrementAndGet();
-                    lastBeatNs = clock.nanoTime();
+                if (lastTickNs == last) {
+                    pauseCount.incrementAndGet();
+                    lastTickNs = clock.nanoTime();
                 }
             }
         }
@@ -72,32 +73,33 @@ public final class PauseDetector {
 
     /** Whether that loop's partitions have applied the metadata since the last pause. */
     boolean isTrusted(Loop loop) {
-        notice();
-        return assured.getOrDefault(loop, 0) == suspicions.get();
+        detectPause();
+        return confirmed.getOrDefault(loop, 0) == pauseCount.get();
     }
 
     /**
      * The error for requests that arrive in the meantime; clients refresh their metadata and retry.
      */
-    static Rejected refusal(PartitionId id) {
-        return new Rejected(
+    static Rejection rejection(PartitionId id) {
+        return new Rejection(
                 ErrorCode.NOT_LEADER_OR_FOLLOWER,
                 "this broker was paused and is confirming with the controller that it still leads "
                         + id);
     }
 
     /** The number of detected pauses. Read it before querying the controller. */
-    public int suspicions() {
-        return suspicions.get();
+    public int pauseCount() {
+        return pauseCount.get();
     }
 
     /**
      * Restores trust. Call when the refreshed metadata has been queued on the loops.
-     * @param asOf {@link #suspicions} before the refresh, so that a later pause still counts
+     *
+     * @param asOf {@link #pauseCount} before the refresh, so that a later pause still counts
      */
-    public void assure(Collection<Loop> loops, int asOf) {
+    public void confirm(Collection<Loop> loops, int asOf) {
         for (Loop loop : loops) {
-            loop.execute(() -> assured.put(loop, asOf));
+            loop.execute(() -> confirmed.put(loop, asOf));
         }
     }
 }

@@ -10,7 +10,7 @@ public interface PeerRecords {
     /**
      * @param leaderEpoch the epoch in which both are replicas
      * @return batches from the offset on, or empty if the peer has none; completes on any thread,
-     * and fails if the peer is unreachable or rejects the request
+     *     and fails if the peer is unreachable or rejects the request
      */
     CompletableFuture<ByteBuffer> read(int brokerId, PartitionId id, int leaderEpoch, long offset);
 
@@ -18,7 +18,7 @@ public interface PeerRecords {
      * Reads only completed transactions and omits aborted ones. For a compacted log that may have
      * dropped the markers of records that the peer still has.
      */
-    default CompletableFuture<ByteBuffer> readEnded(
+    default CompletableFuture<ByteBuffer> readCommitted(
             int brokerId, PartitionId id, int leaderEpoch, long offset) {
         return read(brokerId, id, leaderEpoch, offset);
     }

@@ -2,8 +2,8 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongConsumer;
@@ -31,30 +31,30 @@ final class PendingAcks {
     void onReached(long offset) {
         while (!waiting.isEmpty() && waiting.peek().result().lastOffset() < offset) {
             Waiting done = waiting.remove();
-            done.append().answer().accept(done.result());
+            done.append().onResult().accept(done.result());
         }
     }
 
     /** Fails the appends that have timed out; their records stay in the log. */
-    void expire(long nowNs, Rejected timeout) {
+    void expire(long nowNs, Rejection timeout) {
         // A duplicate may be queued behind a later deadline, so the queue is not in deadline order.
         waiting.removeIf(entry -> {
-            boolean isOver = entry.append().deadlineNs() - nowNs <= 0;
-            if (isOver) {
-                entry.append().answer().accept(new Refused(timeout));
+            boolean isExpired = entry.append().deadlineNs() - nowNs <= 0;
+            if (isExpired) {
+                entry.append().onResult().accept(new Rejected(timeout));
             }
-            return isOver;
+            return isExpired;
         });
     }
 
     /** Rejects the batches and markers of transactions; they stay in the log. */
-    void failTransactional(Rejected reason) {
+    void failTransactional(Rejection reason) {
         waiting.removeIf(entry -> {
             PendingAppend append = entry.append();
             boolean isTransactional =
                     append.transaction() != null || append.request().origin().isMarker();
             if (isTransactional) {
-                append.answer().accept(new Refused(reason));
+                append.onResult().accept(new Rejected(reason));
             }
             return isTransactional;
         });
@@ -65,10 +65,10 @@ final class PendingAcks {
     }
 
     /** Fails all appends; this broker can no longer tell whether their records will survive. */
-    void failAll(Rejected reason) {
-        AppendResult refused = new Refused(reason);
+    void failAll(Rejection reason) {
+        AppendResult rejected = new Rejected(reason);
         while (!waiting.isEmpty()) {
-            waiting.remove().append().answer().accept(refused);
+            waiting.remove().append().onResult().accept(rejected);
         }
     }
 }

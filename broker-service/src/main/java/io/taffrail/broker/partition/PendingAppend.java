@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One partition's part of a produce request, from arrival until acknowledgement.
+ *
  * @param request the batches, valid until {@code release} is called
  * @param acks what the acknowledgement waits for
  * @param deadlineNs monotonic time after which an append that waits for replicas fails with a
- * timeout
+ *     timeout
  * @param release called once on the partition's loop, when the bytes are no longer needed
- * @param answer called once on the partition's loop, unless the precondition fails
+ * @param onResult called once on the partition's loop, unless the precondition fails
  * @param precondition evaluated before the write; null if none
  * @param transaction null unless the batch is transactional
  */
@@ -24,7 +25,7 @@ public record PendingAppend(
         Acks acks,
         long deadlineNs,
         Runnable release,
-        Consumer<AppendResult> answer,
+        Consumer<AppendResult> onResult,
         @Nullable Precondition precondition,
         @Nullable ProducerTransaction transaction,
         WriteSource source) {
@@ -35,7 +36,7 @@ public record PendingAppend(
             Acks acks,
             long deadlineNs,
             Runnable release,
-            Consumer<AppendResult> answer,
+            Consumer<AppendResult> onResult,
             @Nullable Precondition precondition,
             @Nullable ProducerTransaction transaction) {
         this(
@@ -43,7 +44,7 @@ public record PendingAppend(
                 acks,
                 deadlineNs,
                 release,
-                answer,
+                onResult,
                 precondition,
                 transaction,
                 WriteSource.NONE);
@@ -67,9 +68,9 @@ public record PendingAppend(
             Acks acks,
             long deadlineNs,
             Runnable release,
-            Consumer<AppendResult> answer,
+            Consumer<AppendResult> onResult,
             @Nullable Precondition precondition) {
-        this(request, acks, deadlineNs, release, answer, precondition, null);
+        this(request, acks, deadlineNs, release, onResult, precondition, null);
     }
 
     /** A non-transactional append without a precondition. */
@@ -78,8 +79,8 @@ public record PendingAppend(
             Acks acks,
             long deadlineNs,
             Runnable release,
-            Consumer<AppendResult> answer) {
-        this(request, acks, deadlineNs, release, answer, null, null);
+            Consumer<AppendResult> onResult) {
+        this(request, acks, deadlineNs, release, onResult, null, null);
     }
 
     /**
@@ -93,7 +94,7 @@ public record PendingAppend(
                 acks,
                 deadlineNs,
                 release,
-                answer,
+                onResult,
                 precondition,
                 transaction,
                 source);

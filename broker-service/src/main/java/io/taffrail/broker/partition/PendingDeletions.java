@@ -2,8 +2,8 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.storage.log.PartitionLog;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -50,9 +50,9 @@ final class PendingDeletions {
             long timeoutMs,
             CompletableFuture<RecordsDeleted> done) {
         long wanted = offset == -1 ? state.highWatermark() : offset;
-        Rejected rejected = rejection(state, log, wanted);
+        Rejection rejected = rejection(state, log, wanted);
         if (rejected != null) {
-            done.complete(new RecordsDeleted.Not(rejected));
+            done.complete(new RecordsDeleted.Failed(rejected));
             return false;
         }
         log.deleteRecordsBefore(wanted);
@@ -64,22 +64,22 @@ final class PendingDeletions {
         return true;
     }
 
-    private @Nullable Rejected rejection(LeaderState state, PartitionLog log, long offset) {
+    private @Nullable Rejection rejection(LeaderState state, PartitionLog log, long offset) {
         if (log.config().isCompacted() && !log.config().isDeleted()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.POLICY_VIOLATION,
                     ("cannot delete records of %s by offset, because its cleanup.policy is compact: write a"
                                     + " tombstone for each key, or add delete to the policy")
                             .formatted(id));
         }
         if (offset < 0 || offset > state.highWatermark()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
                     "offset %d of %s is outside the range 0 to its high watermark %d"
                             .formatted(offset, id, state.highWatermark()));
         }
         if (!state.hasEnoughInSync()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.NOT_ENOUGH_REPLICAS,
                     ("%s has %d in-sync replicas, but deleting records requires %d (min.insync.replicas): retry"
                                     + " when more replicas are in sync")
@@ -99,9 +99,9 @@ final class PendingDeletions {
         }
     }
 
-    void failAll(Rejected reason) {
+    void failAll(Rejection reason) {
         while (!waiting.isEmpty()) {
-            completeFirst(new RecordsDeleted.Not(reason));
+            completeFirst(new RecordsDeleted.Failed(reason));
         }
     }
 
@@ -114,8 +114,8 @@ final class PendingDeletions {
     private void expire(CompletableFuture<RecordsDeleted> done, long waitMs) {
         waiting.removeIf(each -> each.done() == done);
         done.complete(
-                new RecordsDeleted.Not(
-                        new Rejected(
+                new RecordsDeleted.Failed(
+                        new Rejection(
                                 ErrorCode.REQUEST_TIMED_OUT,
                                 "the in-sync replicas of %s did not store its new log start offset within %d ms: retry the request"
                                         .formatted(id, waitMs))));

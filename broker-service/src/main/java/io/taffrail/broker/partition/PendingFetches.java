@@ -32,7 +32,7 @@ public final class PendingFetches {
      * Whether the waiting followers serve consumers and therefore need the high watermark
      * immediately. That costs one additional request per advance.
      */
-    public boolean doHaveReaders() {
+    public boolean hasReaders() {
         return haveReaders;
     }
 

@@ -1,6 +1,6 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,10 +14,11 @@ public interface ProducerTransaction {
     /**
      * Asks the coordinator whether the partition is part of the transaction. Completes on any
      * thread and never fails.
+     *
      * @return empty if it is, otherwise the rejection
      */
-    CompletableFuture<Optional<Rejected>> confirm();
+    CompletableFuture<Optional<Rejection>> confirm();
 
     /** Maps the coordinator's error to one that the producer's version understands. */
-    Rejected toClient(Rejected refusal);
+    Rejection toClient(Rejection rejection);
 }

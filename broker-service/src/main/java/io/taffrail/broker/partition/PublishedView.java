@@ -34,18 +34,19 @@ final class PublishedView {
 
     /**
      * @param followedHighWatermark the high watermark to use on a follower
-     * @param isCutOff whether the leader is isolated and has probably been replaced
+     * @param isIsolated whether the leader is isolated and has probably been replaced
      */
-    PartitionView publish(LogView log, Role role, long followedHighWatermark, boolean isCutOff) {
+    PartitionView publish(
+            LogView log, ReplicaRole role, long followedHighWatermark, boolean isIsolated) {
         PartitionView before = view;
         PartitionView next =
                 switch (role) {
-                    case Role.Leader leader ->
-                            PartitionView.ofLeader(log, leader.state(), isCutOff);
-                    case Role.Follower follower ->
+                    case ReplicaRole.Leader leader ->
+                            PartitionView.ofLeader(log, leader.state(), isIsolated);
+                    case ReplicaRole.Follower follower ->
                             PartitionView.ofFollower(
                                     log, followedHighWatermark, follower.leaderEpoch());
-                    case Role.Offline _, Role.Unopened _ ->
+                    case ReplicaRole.Offline _, ReplicaRole.Unopened _ ->
                             PartitionView.offline(log, before == null ? 0 : before.highWatermark());
                 };
         view = next;
@@ -72,7 +73,7 @@ final class PublishedView {
     private static boolean isNewRole(PartitionView before, PartitionView next) {
         return before.isLeader() != next.isLeader()
                 || before.leaderEpoch() != next.leaderEpoch()
-                || before.isCutOff() != next.isCutOff();
+                || before.isIsolated() != next.isIsolated();
     }
 
     void wakeAll() {

@@ -1,6 +1,6 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 
 /** The outcome of deleting records. */
 public sealed interface RecordsDeleted {
@@ -12,5 +12,5 @@ public sealed interface RecordsDeleted {
      * The deletion was not confirmed. After a timeout or a leader change, the records may still be
      * deleted.
      */
-    record Not(Rejected rejected) implements RecordsDeleted {}
+    record Failed(Rejection rejected) implements RecordsDeleted {}
 }

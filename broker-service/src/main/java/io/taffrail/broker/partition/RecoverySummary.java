@@ -14,13 +14,13 @@ public final class RecoverySummary {
     private final List<RecoveryReport> eventful = new ArrayList<>();
     private int checkedLogs;
     private long checkedBytes;
-    private long cutBytes;
+    private long truncatedBytes;
     private int rebuiltIndexes;
 
     synchronized void add(RecoveryReport report) {
         checkedLogs += report.wasClean() ? 0 : 1;
         checkedBytes += report.bytesChecked();
-        cutBytes += report.bytesCut();
+        truncatedBytes += report.bytesTruncated();
         rebuiltIndexes += report.indexesRebuilt();
         if (!report.isUneventful()) {
             eventful.add(report);
@@ -34,7 +34,7 @@ public final class RecoverySummary {
      */
     public synchronized String describe() {
         return "recovered %d logs: checked %d bytes, truncated %d torn bytes, rebuilt %d indexes"
-                .formatted(checkedLogs, checkedBytes, cutBytes, rebuiltIndexes);
+                .formatted(checkedLogs, checkedBytes, truncatedBytes, rebuiltIndexes);
     }
 
     public synchronized List<RecoveryReport> eventful() {

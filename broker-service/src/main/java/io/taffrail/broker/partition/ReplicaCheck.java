@@ -51,7 +51,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     private boolean isRecovering;
     private boolean isRetrying;
     private boolean hasResolved;
-    private boolean isOver;
+    private boolean isClosed;
 
     /**
      * @param onResolved called when the log can be opened again
@@ -75,7 +75,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         if (assigned.get().hasLeader() && assigned.get().leaderEpoch() != disputedEpoch) {
             disputedEpoch = NONE;
         }
-        if (isOver || isSending || isRecovering || !ports.store().reportsReplicas()) {
+        if (isClosed || isSending || isRecovering || !ports.store().reportsReplicas()) {
             return;
         }
         PartitionImage now = assigned.get();
@@ -168,7 +168,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
             }
         } catch (IOException e) {
             LOG.debug("cannot inspect the log of {}", id, e);
-            if (e instanceof LogLeavingException || e instanceof DiskFullException) {
+            if (e instanceof LogDeletionPendingException || e instanceof DiskFullException) {
                 reviewLater();
             }
         }
@@ -237,7 +237,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
 
     /** Called when the log could not be opened. */
     void onUnusable(IOException why) {
-        if (!(why instanceof LogLeavingException || why instanceof DiskFullException)) {
+        if (!(why instanceof LogDeletionPendingException || why instanceof DiskFullException)) {
             boolean wasUnavailable = isUnavailable;
             isUnavailable = !(why instanceof LogInDoubtException);
             if (hasResolved && ports.store().doubt(id) != null) {
@@ -260,6 +260,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
      * Called when the leader lacks records that this replica knows to be committed. The replica
      * keeps them and reports the leader. If an unclean election has discarded them, it only keeps a
      * copy.
+     *
      * @return whether the log may be truncated
      */
     @Override
@@ -303,6 +304,6 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
 
     /** Called when the partition is no longer on this broker. */
     void end() {
-        isOver = true;
+        isClosed = true;
     }
 }

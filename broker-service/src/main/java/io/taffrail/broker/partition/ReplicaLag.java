@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A follower's lag behind its leader's high watermark, as in Kafka's metric of this name. An
  * in-sync follower lags only by the data in flight.
+ *
  * @param records the distance to the leader's high watermark
  * @param sinceMs the monotonic time at which it was last caught up
  */
@@ -12,8 +13,8 @@ public record ReplicaLag(long records, long sinceMs) {
 
     /** The lag after another response from the leader. */
     static ReplicaLag after(@Nullable ReplicaLag before, long records, long nowMs) {
-        boolean isInStep = records <= 0;
-        long sinceMs = before == null || before.records == 0 || isInStep ? nowMs : before.sinceMs;
+        boolean isCaughtUp = records <= 0;
+        long sinceMs = before == null || before.records == 0 || isCaughtUp ? nowMs : before.sinceMs;
         return new ReplicaLag(Math.max(0, records), sinceMs);
     }
 

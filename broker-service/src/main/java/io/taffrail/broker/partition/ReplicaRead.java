@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The leader's handling of a follower fetch, independent of the transport. No data is returned or
  * counted as replicated until both sides are known to agree on the leader epoch and on the log
  * (KIP-320, KIP-595).
+ *
  * @param replicaId the follower
  * @param nodeEpoch the epoch of the follower's registration, or -1
  * @param leaderEpoch the leader epoch known to the follower; negative if unspecified
@@ -27,35 +28,37 @@ public record ReplicaRead(
     public sealed interface Finding {}
 
     /** The fetch cannot be served in this epoch; never with {@link EpochComparison#CURRENT}. */
-    public record Refused(EpochComparison standing) implements Finding {}
+    public record Rejected(EpochComparison comparison) implements Finding {}
 
     /** The follower's last epoch ends here on the leader; its later records diverge. */
-    public record Diverges(EpochEnd leaders) implements Finding {}
+    public record Diverges(EpochEnd leaderEpochEnd) implements Finding {}
 
     /** The logs match up to the fetch offset, and the follower may read up to the given offset. */
-    public record Agrees(long bound) implements Finding {}
+    public record Agrees(long maxOffset) implements Finding {}
 
     /**
      * @param isAssigned whether the metadata lists the follower as a replica
      */
-    public Finding look(PartitionView view, boolean isAssigned) {
-        EpochComparison standing = standing(view, leaderEpoch);
-        if (standing != EpochComparison.CURRENT) {
-            return new Refused(standing);
+    public Finding validate(PartitionView view, boolean isAssigned) {
+        EpochComparison comparison = checkLeader(view, leaderEpoch);
+        if (comparison != EpochComparison.CURRENT) {
+            return new Rejected(comparison);
         }
         if (!isAssigned) {
-            return new Refused(EpochComparison.NOT_SERVING);
+            return new Rejected(EpochComparison.NOT_SERVING);
         }
-        EpochEnd leaders = divergence(view, lastFetchedEpoch, fetchOffset);
-        return leaders == null ? new Agrees(view.log().endOffset()) : new Diverges(leaders);
+        EpochEnd leaderEpochEnd = divergence(view, lastFetchedEpoch, fetchOffset);
+        return leaderEpochEnd == null
+                ? new Agrees(view.log().endOffset())
+                : new Diverges(leaderEpochEnd);
     }
 
     /**
-     * Records the follower's progress. Call only after {@link #look} found the logs to match in
+     * Records the follower's progress. Call only after {@link #validate} found the logs to match in
      * this same view: in a later leader epoch they may not, and the partition then ignores the
      * report.
      */
-    public void tell(Partition partition, PartitionView agreed) {
+    public void reportProgress(Partition partition, PartitionView agreed) {
         partition.onFollowerFetch(agreed.leaderEpoch(), this);
     }
 
@@ -63,20 +66,21 @@ public record ReplicaRead(
      * Whether the fetch must return immediately, even without records, because a deletion may be
      * waiting for it.
      */
-    public boolean lacksStart(long leaderStartOffset) {
+    public boolean lacksLogStartOffset(long leaderStartOffset) {
         return logStartOffset >= 0 && logStartOffset < leaderStartOffset;
     }
 
     /** Checks that this broker can respond as the leader in the epoch that the caller knows. */
-    public static EpochComparison standing(PartitionView view, int knownLeaderEpoch) {
-        EpochComparison standing = EpochComparison.of(view.leaderEpoch(), knownLeaderEpoch);
-        return standing == EpochComparison.CURRENT && !view.isLeader()
+    public static EpochComparison checkLeader(PartitionView view, int knownLeaderEpoch) {
+        EpochComparison comparison = EpochComparison.of(view.leaderEpoch(), knownLeaderEpoch);
+        return comparison == EpochComparison.CURRENT && !view.isLeader()
                 ? EpochComparison.NOT_SERVING
-                : standing;
+                : comparison;
     }
 
     /**
      * The local end of the reader's last epoch, if the reader's log extends beyond it.
+     *
      * @return null if the logs match or the reader specifies no epoch
      */
     public static @Nullable EpochEnd divergence(

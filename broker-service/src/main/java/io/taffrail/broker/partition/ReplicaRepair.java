@@ -31,7 +31,7 @@ final class ReplicaRepair {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
     private static final int TURN_BYTES = 1 << 20;
     private static final long PAUSE_MS = 1_000;
-    private static final int TOLD_MAX = 20;
+    private static final int LOGGED_MAX = 20;
 
     private final PartitionId id;
     private final PartitionPorts ports;
@@ -42,48 +42,48 @@ final class ReplicaRepair {
     private final Runnable onReplaced;
 
     // Owned by the loop.
-    private boolean isUnderWay;
+    private boolean isInProgress;
     private int begunInEpoch;
     private int batchesRepaired;
 
     /** The log start offset of an in-sync replica that has deleted what the repair needs, or 0. */
     private long deletedBefore;
 
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> logged = new HashSet<>();
 
-    ReplicaRepair(PartitionParts of) {
-        this.id = of.id();
-        this.ports = of.ports();
-        this.loop = of.loop();
-        this.published = of.published();
-        this.openLog = of.log();
-        this.assigned = of.assigned();
-        this.onReplaced = of.onChanged();
+    ReplicaRepair(PartitionParts parts) {
+        this.id = parts.id();
+        this.ports = parts.ports();
+        this.loop = parts.loop();
+        this.published = parts.published();
+        this.openLog = parts.log();
+        this.assigned = parts.assigned();
+        this.onReplaced = parts.onChanged();
     }
 
     /**
      * Starts a repair if the read failed because of damage and none is in progress. Thread-safe.
      */
-    void onUnreadable(IOException met) {
-        if (met instanceof DamagedLogException damage && damage.segmentBaseOffset() >= 0) {
+    void onUnreadable(IOException cause) {
+        if (cause instanceof DamagedLogException damage && damage.segmentBaseOffset() >= 0) {
             loop.execute(() -> begin(damage));
         }
     }
 
     private void begin(DamagedLogException damage) {
-        if (!isUnderWay) {
-            isUnderWay = true;
+        if (!isInProgress) {
+            isInProgress = true;
             begunInEpoch = assigned.get().leaderEpoch();
             batchesRepaired = 0;
             deletedBefore = 0;
-            tell(String.valueOf(damage.getMessage()));
-            goOn(Inspection.of(damage.segmentBaseOffset()));
+            logOnce(String.valueOf(damage.getMessage()));
+            advance(Inspection.of(damage.segmentBaseOffset()));
         }
     }
 
     /** Logs each location and reason once, because readers retry many times per second. */
-    private void tell(String what) {
-        if (told.size() < TOLD_MAX && told.add(what)) {
+    private void logOnce(String what) {
+        if (logged.size() < LOGGED_MAX && logged.add(what)) {
             LOG.error("{}: {}", id, what);
         }
     }
@@ -93,18 +93,18 @@ final class ReplicaRepair {
         return assigned.get().leaderEpoch() == begunInEpoch ? openLog.get() : null;
     }
 
-    private void goOn(Inspection at) {
+    private void advance(Inspection at) {
         PartitionLog log = logOfThisEpoch();
         PartitionView view = published.view();
         if (log == null || view == null) {
-            isUnderWay = false;
+            isInProgress = false;
             return;
         }
         try {
             Inspection next = log.inspect(at, TURN_BYTES, view.highWatermark());
             switch (next.finding()) {
-                case MORE -> loop.execute(() -> goOn(next));
-                case DAMAGE -> ask(next, peers(), false);
+                case MORE -> loop.execute(() -> advance(next));
+                case DAMAGE -> fetchFromPeers(next, peers(), false);
                 case END -> end(log, next);
             }
         } catch (IOException e) {
@@ -114,15 +114,15 @@ final class ReplicaRepair {
 
     private void end(PartitionLog log, Inspection at) throws IOException {
         if (batchesRepaired > 0) {
-            log.finishMending(at);
-            told.clear();
+            log.finishRepair(at);
+            logged.clear();
             LOG.warn(
                     "{}: repaired {} batches of the segment that begins at offset {} from other replicas",
                     id,
                     batchesRepaired,
                     at.segmentBaseOffset());
         }
-        isUnderWay = false;
+        isInProgress = false;
     }
 
     /** In-sync replicas come first, because they have all committed records. */
@@ -141,7 +141,7 @@ final class ReplicaRepair {
         return peers;
     }
 
-    private void ask(Inspection at, Deque<Integer> left, boolean hasMismatch) {
+    private void fetchFromPeers(Inspection at, Deque<Integer> left, boolean hasMismatch) {
         Integer peer = left.poll();
         if (peer == null) {
             rewrite(at, hasMismatch);
@@ -154,8 +154,8 @@ final class ReplicaRepair {
                 .whenComplete((batches, failure) ->
                         loop.execute(() -> {
                             boolean hasBatch = batches != null && batches.hasRemaining();
-                            if (batches == null || !take(at, batches)) {
-                                ask(at, left, hasMismatch || hasBatch);
+                            if (batches == null || !repairWith(at, batches)) {
+                                fetchFromPeers(at, left, hasMismatch || hasBatch);
                             }
                         }));
     }
@@ -226,10 +226,10 @@ final class ReplicaRepair {
                                     noteDeleted(
                                             peer,
                                             ports.peers()
-                                                    .readEnded(peer, id, begunInEpoch, offset)),
+                                                    .readCommitted(peer, id, begunInEpoch, offset)),
                             ports.clock()::nowMs,
                             this::onRewritten)
-                    .goOn();
+                    .advance();
         }
     }
 
@@ -242,18 +242,18 @@ final class ReplicaRepair {
         // A failed attempt may have rolled the log, too.
         onReplaced.run();
         if (failure == null) {
-            told.clear();
+            logged.clear();
             LOG.warn("{}: rebuilt a damaged segment from other replicas", id);
-            isUnderWay = false;
+            isInProgress = false;
         } else {
             giveUp(failure);
         }
     }
 
-    private boolean take(Inspection at, ByteBuffer batches) {
+    private boolean repairWith(Inspection at, ByteBuffer batches) {
         PartitionLog log = logOfThisEpoch();
         if (log == null) {
-            isUnderWay = false;
+            isInProgress = false;
             return true;
         }
         try {
@@ -262,7 +262,7 @@ final class ReplicaRepair {
                 return false;
             }
             batchesRepaired++;
-            goOn(next);
+            advance(next);
         } catch (IOException e) {
             giveUp("cannot be written: " + e.getMessage());
         }
@@ -271,8 +271,8 @@ final class ReplicaRepair {
 
     /** After a pause, the next failed read restarts the repair. */
     private void giveUp(String why) {
-        tell("could not be repaired: " + why);
+        logOnce("could not be repaired: " + why);
         adoptDeletion();
-        loop.schedule(PAUSE_MS, () -> isUnderWay = false);
+        loop.schedule(PAUSE_MS, () -> isInProgress = false);
     }
 }

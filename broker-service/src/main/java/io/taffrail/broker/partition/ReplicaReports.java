@@ -8,8 +8,9 @@ public interface ReplicaReports {
 
     /**
      * Sends a report once. Thread-safe.
+     *
      * @param onOutcome called once, on any thread, with the partition epoch after the report, or
-     * with {@link ReplicaReport#REJECTED} if it was rejected or there was no response
+     *     with {@link ReplicaReport#REJECTED} if it was rejected or there was no response
      */
     void send(ReplicaReport report, IntConsumer onOutcome);
 }

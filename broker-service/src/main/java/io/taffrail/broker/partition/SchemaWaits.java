@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,42 +25,42 @@ final class SchemaWaits {
     private final Loop loop;
     private final Supplier<CompletableFuture<Boolean>> registry;
     private final Consumer<List<PendingAppend>> onRead;
-    private final BiConsumer<List<PendingAppend>, Rejected> onRefused;
-    private final Map<Object, List<PendingAppend>> byLine = new HashMap<>();
-    private @Nullable PendingAppend informed;
+    private final BiConsumer<List<PendingAppend>, Rejection> onRejected;
+    private final Map<Object, List<PendingAppend>> byOrderingKey = new HashMap<>();
+    private @Nullable PendingAppend refreshedFor;
 
     /**
      * @param registry catches up with the registry; completes promptly with whether it succeeded
      * @param onRead receives the appends to validate again, in order
-     * @param onRefused receives the appends that cannot be validated now, and the reason
+     * @param onRejected receives the appends that cannot be validated now, and the reason
      */
     SchemaWaits(
             Loop loop,
             Supplier<CompletableFuture<Boolean>> registry,
             Consumer<List<PendingAppend>> onRead,
-            BiConsumer<List<PendingAppend>, Rejected> onRefused) {
+            BiConsumer<List<PendingAppend>, Rejection> onRejected) {
         this.loop = loop;
         this.registry = registry;
         this.onRead = onRead;
-        this.onRefused = onRefused;
+        this.onRejected = onRejected;
     }
 
     boolean isEmpty() {
-        return byLine.isEmpty();
+        return byOrderingKey.isEmpty();
     }
 
     /** Whether the registry has been read for this append, so that a rejection is final. */
-    boolean hasInformed(PendingAppend append) {
-        return append == informed;
+    boolean isRefreshedFor(PendingAppend append) {
+        return append == refreshedFor;
     }
 
     /** Returns the appends that may proceed; the others are queued behind earlier ones. */
-    List<PendingAppend> letPass(List<PendingAppend> appends) {
+    List<PendingAppend> filterReady(List<PendingAppend> appends) {
         List<PendingAppend> passing = new ArrayList<>(appends.size());
         for (PendingAppend append : appends) {
             List<PendingAppend> before =
                     append.request().origin().isUnchecked()
-                            ? byLine.get(append.request().line())
+                            ? byOrderingKey.get(append.request().orderingKey())
                             : null;
             (before == null ? passing : before).add(append);
         }
@@ -69,42 +69,43 @@ final class SchemaWaits {
 
     /** Holds an append that the log rejected for an unknown schema. */
     void hold(PendingAppend append) {
-        Object line = append.request().line();
-        List<PendingAppend> before = byLine.get(line);
+        Object orderingKey = append.request().orderingKey();
+        List<PendingAppend> before = byOrderingKey.get(orderingKey);
         if (before != null) {
             before.add(append);
             return;
         }
         List<PendingAppend> waiting = new ArrayList<>();
         waiting.add(append);
-        byLine.put(line, waiting);
-        registry.get().thenAccept(isRead -> loop.execute(() -> onAnswer(line, waiting, isRead)));
+        byOrderingKey.put(orderingKey, waiting);
+        registry.get()
+                .thenAccept(isRead -> loop.execute(() -> onCaughtUp(orderingKey, waiting, isRead)));
     }
 
-    private void onAnswer(Object line, List<PendingAppend> waiting, boolean isRead) {
-        if (byLine.get(line) != waiting) {
+    private void onCaughtUp(Object orderingKey, List<PendingAppend> waiting, boolean isRead) {
+        if (byOrderingKey.get(orderingKey) != waiting) {
             return;
         }
-        byLine.remove(line);
+        byOrderingKey.remove(orderingKey);
         if (isRead) {
             // Appends after the first may have arrived after the registry's end offset was
             // determined.
-            informed = waiting.getFirst();
+            refreshedFor = waiting.getFirst();
             onRead.accept(waiting);
-            informed = null;
+            refreshedFor = null;
         } else {
-            onRefused.accept(
+            onRejected.accept(
                     waiting,
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.LEADER_NOT_AVAILABLE,
                             "cannot validate the records' schemas, because the schema registry topic could not be read: retry"));
         }
     }
 
     /** Fails all held appends, because this broker no longer accepts appends. */
-    void failAll(Rejected reason) {
-        List<List<PendingAppend>> waiting = List.copyOf(byLine.values());
-        byLine.clear();
-        waiting.forEach(appends -> onRefused.accept(appends, reason));
+    void failAll(Rejection reason) {
+        List<List<PendingAppend>> waiting = List.copyOf(byOrderingKey.values());
+        byOrderingKey.clear();
+        waiting.forEach(appends -> onRejected.accept(appends, reason));
     }
 }

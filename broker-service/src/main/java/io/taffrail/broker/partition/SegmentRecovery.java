@@ -31,7 +31,7 @@ final class SegmentRecovery {
     private final Supplier<@Nullable Compactions> log;
     private final RewritePlan plan;
     private final Deque<Integer> peers;
-    private final Reading reading;
+    private final PeerReader peerReader;
     private final LongSupplier nowMs;
     private final Consumer<@Nullable String> done;
     private final Deque<SegmentRewrite> complete = new ArrayDeque<>();
@@ -40,7 +40,7 @@ final class SegmentRecovery {
     private @Nullable SegmentRewrite current;
 
     /** Fetches a replica's batches from an offset. */
-    interface Reading {
+    interface PeerReader {
         CompletableFuture<ByteBuffer> read(int peer, long offset);
     }
 
@@ -54,20 +54,20 @@ final class SegmentRecovery {
             Supplier<@Nullable Compactions> log,
             RewritePlan plan,
             Collection<Integer> peers,
-            Reading reading,
+            PeerReader peerReader,
             LongSupplier nowMs,
             Consumer<@Nullable String> done) {
         this.loop = loop;
         this.log = log;
         this.plan = plan;
         this.peers = new ArrayDeque<>(peers);
-        this.reading = reading;
+        this.peerReader = peerReader;
         this.nowMs = nowMs;
         this.done = done;
     }
 
     /** Call on the loop. */
-    void goOn() {
+    void advance() {
         Compactions compactions = log.get();
         if (compactions == null || plan.isCancelled()) {
             fail("the log changed in the meantime");
@@ -78,15 +78,15 @@ final class SegmentRecovery {
             if (parts.isEmpty()) {
                 plan(compactions);
             } else if (now != null) {
-                goOn(now);
+                advance(now);
             } else if (left.isEmpty()) {
-                place(compactions);
+                swapIn(compactions);
             } else {
                 current = compactions.rewrite(left.remove());
                 if (current == null) {
                     fail("a segment was deleted in the meantime");
                 } else {
-                    loop.execute(this::goOn);
+                    loop.execute(this::advance);
                 }
             }
         } catch (IOException e) {
@@ -103,36 +103,37 @@ final class SegmentRecovery {
             }
             left.addAll(parts);
         }
-        loop.execute(this::goOn);
+        loop.execute(this::advance);
     }
 
-    private void goOn(SegmentRewrite now) throws IOException {
+    private void advance(SegmentRewrite now) throws IOException {
         if (now.copyOwn(TURN_BYTES)) {
-            loop.execute(this::goOn);
+            loop.execute(this::advance);
         } else if (now.isComplete()) {
             now.finish();
             complete.push(now);
             current = null;
-            loop.execute(this::goOn);
+            loop.execute(this::advance);
         } else {
-            ask(now);
+            fetch(now);
         }
     }
 
-    private void place(Compactions compactions) throws IOException {
-        if (compactions.place(plan, complete, nowMs.getAsLong())) {
+    private void swapIn(Compactions compactions) throws IOException {
+        if (compactions.swapIn(plan, complete, nowMs.getAsLong())) {
             done.accept(null);
         } else {
             fail("the log changed in the meantime");
         }
     }
 
-    private void ask(SegmentRewrite now) {
-        reading.read(peers.element(), now.nextOffset())
+    private void fetch(SegmentRewrite now) {
+        peerReader
+                .read(peers.element(), now.nextOffset())
                 .whenComplete((batches, failure) ->
                         loop.execute(() -> {
                             if (batches != null && take(now, batches)) {
-                                goOn();
+                                advance();
                             } else {
                                 tryNextPeer(now.nextOffset());
                             }
@@ -148,7 +149,7 @@ final class SegmentRecovery {
         drop();
         left.clear();
         left.addAll(parts);
-        goOn();
+        advance();
     }
 
     private static boolean take(SegmentRewrite now, ByteBuffer batches) {

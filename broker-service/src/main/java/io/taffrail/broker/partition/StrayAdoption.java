@@ -15,8 +15,9 @@ public final class StrayAdoption {
 
     /**
      * Thread-safe.
+     *
      * @return completes on the partition's loop; fails with an {@link IOException} that names the
-     * remedy
+     *     remedy
      */
     public static CompletableFuture<Void> adopt(Partition partition, StrayLog stray) {
         var done = new CompletableFuture<Void>();

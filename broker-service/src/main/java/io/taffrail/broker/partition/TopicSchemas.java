@@ -38,6 +38,7 @@ public interface TopicSchemas {
 
     /**
      * Reads all schemas registered so far. Thread-safe.
+     *
      * @return whether it caught up; completes promptly either way
      */
     CompletableFuture<Boolean> catchUp();

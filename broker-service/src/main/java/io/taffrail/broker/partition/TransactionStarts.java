@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchHeader;
@@ -32,14 +32,14 @@ final class TransactionStarts {
     private final Loop loop;
     private final Clock clock;
     private final Consumer<List<PendingAppend>> onConfirmed;
-    private final BiConsumer<List<PendingAppend>, Rejected> onRefused;
+    private final BiConsumer<List<PendingAppend>, Rejection> onRejected;
     private final Map<Long, Start> byProducer = new HashMap<>();
 
     /** One producer's held appends, starting with the first batch of the transaction. */
     private static final class Start {
         private final ProducerTransaction transaction;
         private final List<PendingAppend> appends = new ArrayList<>();
-        private Loop.Timer limit = () -> {};
+        private Loop.Timer timeout = () -> {};
         private long pauseMs = PAUSE_MS_MIN;
         private boolean isEndedMeanwhile;
 
@@ -50,17 +50,17 @@ final class TransactionStarts {
 
     /**
      * @param onConfirmed receives the appends that may be written, in order
-     * @param onRefused receives the rejected appends and the reason
+     * @param onRejected receives the rejected appends and the reason
      */
     TransactionStarts(
             Loop loop,
             Clock clock,
             Consumer<List<PendingAppend>> onConfirmed,
-            BiConsumer<List<PendingAppend>, Rejected> onRefused) {
+            BiConsumer<List<PendingAppend>, Rejection> onRejected) {
         this.loop = loop;
         this.clock = clock;
         this.onConfirmed = onConfirmed;
-        this.onRefused = onRefused;
+        this.onRejected = onRejected;
     }
 
     boolean isEmpty() {
@@ -71,7 +71,7 @@ final class TransactionStarts {
      * Returns the appends that may proceed; the others are queued behind their producer's earlier
      * ones.
      */
-    List<PendingAppend> letPass(List<PendingAppend> appends) {
+    List<PendingAppend> filterReady(List<PendingAppend> appends) {
         List<PendingAppend> passing = new ArrayList<>(appends.size());
         for (PendingAppend append : appends) {
             ProducerTransaction transaction = append.transaction();
@@ -110,25 +110,25 @@ final class TransactionStarts {
         byProducer.put(transaction.producerId(), start);
         long nowNs = clock.nanoTime();
         long waitNs = Math.clamp(append.deadlineNs() - nowNs, 0, WAIT_NS_MAX);
-        start.limit = loop.schedule(1 + waitNs / 1_000_000, () -> expire(start, nowNs + waitNs));
-        ask(start);
+        start.timeout = loop.schedule(1 + waitNs / 1_000_000, () -> expire(start, nowNs + waitNs));
+        verify(start);
     }
 
-    private void ask(Start start) {
+    private void verify(Start start) {
         start.isEndedMeanwhile = false;
         start.transaction
                 .confirm()
-                .thenAccept(objection -> loop.execute(() -> onAnswer(start, objection)));
+                .thenAccept(rejection -> loop.execute(() -> onResponse(start, rejection)));
     }
 
-    private void onAnswer(Start start, Optional<Rejected> objection) {
+    private void onResponse(Start start, Optional<Rejection> rejection) {
         if (byProducer.get(start.transaction.producerId()) != start) {
             return;
         }
-        if (objection.isPresent() && !mayPass(objection.get().reason())) {
-            refuse(start, objection.get());
-        } else if (objection.isPresent() || start.isEndedMeanwhile) {
-            loop.schedule(start.pauseMs, () -> askAgain(start));
+        if (rejection.isPresent() && !isRetriable(rejection.get().reason())) {
+            reject(start, rejection.get());
+        } else if (rejection.isPresent() || start.isEndedMeanwhile) {
+            loop.schedule(start.pauseMs, () -> retryVerify(start));
             start.pauseMs = Math.min(2 * start.pauseMs, PAUSE_MS_MAX);
         } else {
             List<PendingAppend> appends = remove(start);
@@ -137,13 +137,13 @@ final class TransactionStarts {
         }
     }
 
-    private void askAgain(Start start) {
+    private void retryVerify(Start start) {
         if (byProducer.get(start.transaction.producerId()) == start) {
-            ask(start);
+            verify(start);
         }
     }
 
-    private static boolean mayPass(ErrorCode reason) {
+    private static boolean isRetriable(ErrorCode reason) {
         return switch (reason) {
             case CONCURRENT_TRANSACTIONS,
                     NOT_COORDINATOR,
@@ -158,9 +158,9 @@ final class TransactionStarts {
     private void expire(Start start, long deadlineNs) {
         boolean isOver = deadlineNs - clock.nanoTime() <= 0;
         if (isOver && byProducer.get(start.transaction.producerId()) == start) {
-            refuse(
+            reject(
                     start,
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.CONCURRENT_TRANSACTIONS,
                             ("the coordinator of producer %d did not confirm its transaction in time: it is completing"
                                             + " the previous transaction or is unreachable")
@@ -169,17 +169,17 @@ final class TransactionStarts {
     }
 
     /** A newer producer epoch may be queued behind an older one, and is verified separately. */
-    private void refuse(Start start, Rejected refusal) {
+    private void reject(Start start, Rejection rejection) {
         List<PendingAppend> ofOthers = new ArrayList<>();
-        List<PendingAppend> refused = new ArrayList<>();
+        List<PendingAppend> rejected = new ArrayList<>();
         for (PendingAppend append : remove(start)) {
             ProducerTransaction transaction = append.transaction();
             boolean isSame =
                     transaction != null
                             && transaction.producerEpoch() == start.transaction.producerEpoch();
-            (isSame ? refused : ofOthers).add(append);
+            (isSame ? rejected : ofOthers).add(append);
         }
-        onRefused.accept(refused, start.transaction.toClient(refusal));
+        onRejected.accept(rejected, start.transaction.toClient(rejection));
         if (!ofOthers.isEmpty()) {
             onConfirmed.accept(ofOthers);
         }
@@ -187,14 +187,14 @@ final class TransactionStarts {
 
     private List<PendingAppend> remove(Start start) {
         byProducer.remove(start.transaction.producerId());
-        start.limit.cancel();
+        start.timeout.cancel();
         return start.appends;
     }
 
     /** Fails all held appends, because this broker no longer accepts appends. */
-    void failAll(Rejected reason) {
+    void failAll(Rejection reason) {
         for (Start start : List.copyOf(byProducer.values())) {
-            onRefused.accept(remove(start), reason);
+            onRejected.accept(remove(start), reason);
         }
     }
 }

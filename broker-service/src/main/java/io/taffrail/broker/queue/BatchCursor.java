@@ -77,7 +77,7 @@ final class BatchCursor {
     private void readHeader(long at, int aheadBytes) throws IOException {
         if (at < windowAt || at + BatchHeader.SIZE_BYTES > windowAt + window.limit()) {
             window =
-                    new Delivery.Region(
+                    new QueueDelivery.Region(
                                     Objects.requireNonNull(file),
                                     at,
                                     (int) Math.min(aheadBytes, sliceEnd - at))
@@ -88,8 +88,9 @@ final class BatchCursor {
         header.wrap(window, (int) (at - windowAt));
     }
 
-    Delivery.Region region() {
-        return new Delivery.Region(Objects.requireNonNull(file), position, header.sizeInBytes());
+    QueueDelivery.Region region() {
+        return new QueueDelivery.Region(
+                Objects.requireNonNull(file), position, header.sizeInBytes());
     }
 
     @FunctionalInterface

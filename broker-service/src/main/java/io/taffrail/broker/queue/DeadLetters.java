@@ -2,12 +2,12 @@ package io.taffrail.broker.queue;
 
 import io.taffrail.broker.queue.state.SharePartition.Archiving;
 import io.taffrail.broker.storage.read.LogView;
-import io.taffrail.kernel.config.DeadLetterRights;
+import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchReader;
@@ -87,12 +87,12 @@ final class DeadLetters {
         }
         MetadataImage image = queues.ports.image().get();
         String denied =
-                DeadLetterRights.areCurrent(
+                DeadLetterPermissions.areCurrent(
                                 image,
                                 queue.key.group(),
                                 name,
                                 queue.state().settings().copiesRecords())
-                        ? DeadLetterRights.objection(
+                        ? DeadLetterPermissions.denial(
                                 image,
                                 queues.ports.rules().get(),
                                 queues.ports.unauthenticated(),
@@ -132,7 +132,7 @@ final class DeadLetters {
                                         }));
     }
 
-    private static boolean isWritten(Optional<Rejected> error) {
+    private static boolean isWritten(Optional<Rejection> error) {
         return error.isEmpty();
     }
 

@@ -8,8 +8,8 @@ import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.queue.state.Snapshot;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
@@ -114,7 +114,7 @@ final class Queue {
         isReordering = settings.isOrdered() != state.settings().isOrdered();
         if (isClosed
                 || now == null
-                || !QueueLoad.leads(now, leaderEpoch)
+                || !QueueStateLoad.leads(now, leaderEpoch)
                 || (isReordering && writes.isIdle())) {
             close();
             return false;
@@ -128,12 +128,12 @@ final class Queue {
         return !isDeleted;
     }
 
-    void run(Consumer<Queue> task, Consumer<Rejected> failed) {
+    void run(Consumer<Queue> task, Consumer<Rejection> failed) {
         if (refresh()) {
             task.accept(this);
             step();
         } else {
-            failed.accept(QueueLoad.notLeading(partition));
+            failed.accept(QueueStateLoad.notLeading(partition));
         }
     }
 
@@ -197,7 +197,7 @@ final class Queue {
                 ports.clock().nowMs());
     }
 
-    void whenStored(Consumer<@Nullable Rejected> done) {
+    void whenStored(Consumer<@Nullable Rejection> done) {
         noteChange();
         writes.whenStored(done);
     }
@@ -214,7 +214,7 @@ final class Queue {
         return queues.store().send(key, false, leaderEpoch, bytes);
     }
 
-    private void onWritten(@Nullable Rejected error) {
+    private void onWritten(@Nullable Rejection error) {
         if (error == null
                 ? isDeleted && writes.isIdle()
                 : error.reason() == ErrorCode.FENCED_LEADER_EPOCH) {
@@ -241,7 +241,7 @@ final class Queue {
             waiting.removeIf(each -> each.remaining() == null);
             purgeAt = 2 * waiting.size();
         }
-        Rejected failure = writes.failure();
+        Rejection failure = writes.failure();
         if (failure != null && !fetch.isOfMember && fetch.demand.recordsMax() > 0) {
             fetch.fail(key, failure);
         }
@@ -267,7 +267,7 @@ final class Queue {
         int members = Math.max(1, lastFetchMs.size());
         QueueSettings settings = state.settings();
         QueueScan scan = scan();
-        Delivery delivery = null;
+        QueueDelivery delivery = null;
         try {
             if (scan.prepare(
                     settings.isOrdered()
@@ -278,11 +278,11 @@ final class Queue {
                     fetch.expire();
                     return true;
                 }
-                delivery = new Delivery(state.begin(demand, members), new ArrayList<>());
+                delivery = new QueueDelivery(state.begin(demand, members), new ArrayList<>());
                 scan.collect(delivery, demand.bytesMax(), demand.equals(fetch.demand));
             }
         } catch (IOException e) {
-            Rejected error = onUnreadable(e);
+            Rejection error = onUnreadable(e);
             if (delivery == null || delivery.regions().isEmpty()) {
                 fetch.fail(key, error);
                 return true;
@@ -300,19 +300,19 @@ final class Queue {
         return true;
     }
 
-    Rejected onUnreadable(IOException e) {
+    Rejection onUnreadable(IOException e) {
         partition.onUnreadable(e);
-        return new Rejected(
+        return new Rejection(
                 ErrorCode.KAFKA_STORAGE_ERROR,
                 partition.id() + " cannot be read: " + e.getMessage());
     }
 
-    private void deliver(QueueFetch fetch, Demand demand, Delivery delivery) {
+    private void deliver(QueueFetch fetch, Demand demand, QueueDelivery delivery) {
         if (!fetch.offer(demand, delivery)) {
             giveBack(demand.holder(), delivery);
             return;
         }
-        Consumer<@Nullable Rejected> confirm =
+        Consumer<@Nullable Rejection> confirm =
                 error -> {
                     if (error == null) {
                         queues.countDelivered(delivery.acquired().records());
@@ -338,7 +338,7 @@ final class Queue {
         return state.settings().isOrdered();
     }
 
-    void giveBack(String holder, Delivery delivery) {
+    void giveBack(String holder, QueueDelivery delivery) {
         delivery.acquired()
                 .returns()
                 .forEach(each -> state.applyToHeld(holder, each, ports.stopwatchMs()));
@@ -384,7 +384,7 @@ final class Queue {
             partition.pendingFetches().remove(wake);
             memory.release();
             state.close();
-            Rejected reason = QueueLoad.notLeading(partition);
+            Rejection reason = QueueStateLoad.notLeading(partition);
             writes.close(reason);
             waiting.forEach(fetch -> fetch.fail(key, reason));
             waiting.clear();

@@ -1,7 +1,7 @@
 package io.taffrail.broker.queue;
 
 import io.taffrail.broker.queue.state.Demand;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueKey;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class QueueFetch {
 
     /** A delivery or an error. */
-    public record Result(QueueKey key, @Nullable Delivery delivery, @Nullable Rejected error) {}
+    public record Result(
+            QueueKey key, @Nullable QueueDelivery delivery, @Nullable Rejection error) {}
 
     final Demand demand;
 
@@ -98,9 +99,10 @@ public final class QueueFetch {
 
     /**
      * Reserves room for a delivery; {@link #confirm} must be called afterwards.
+     *
      * @param basis the result of {@link #remaining} before the records were acquired
      */
-    synchronized boolean offer(Demand basis, Delivery delivery) {
+    synchronized boolean offer(Demand basis, QueueDelivery delivery) {
         // A last attempt is sent alone, so that another partition's poison record cannot fail it.
         if (!basis.equals(remaining()) || (records > 0 && delivery.acquired().isLastAttempt())) {
             return false;
@@ -119,7 +121,7 @@ public final class QueueFetch {
         });
     }
 
-    void fail(QueueKey key, Rejected error) {
+    void fail(QueueKey key, Rejection error) {
         update(() -> results.add(new Result(key, null, error)));
     }
 

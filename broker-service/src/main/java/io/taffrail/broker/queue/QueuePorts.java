@@ -3,7 +3,7 @@ package io.taffrail.broker.queue;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * The broker services that queues need. Every future completes normally within a few seconds.
+ *
  * @param toBroker sends a change to the leader of its state partition
  * @param createStateTopic may be called repeatedly
  */
@@ -37,7 +38,7 @@ public record QueuePorts(
     /** Appends with acks=all. The result is empty on success. */
     @FunctionalInterface
     public interface Producer {
-        CompletableFuture<Optional<Rejected>> append(
+        CompletableFuture<Optional<Rejection>> append(
                 TopicImage topic, int partition, ByteBuffer batch);
     }
 

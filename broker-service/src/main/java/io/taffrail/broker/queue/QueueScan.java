@@ -87,7 +87,7 @@ final class QueueScan {
     }
 
     /** Fills the delivery. Even after an exception, it lists all records that were locked. */
-    void collect(Delivery delivery, int bytesMax, boolean needsOneBatch) throws IOException {
+    void collect(QueueDelivery delivery, int bytesMax, boolean needsOneBatch) throws IOException {
         long next = 0;
         long bytes = 0;
         while (delivery.acquired().wantsMore() && (bytes == 0 || !isInterrupted())) {
@@ -142,7 +142,7 @@ final class QueueScan {
     private boolean hasNothingToDeliver() throws IOException {
         return batch.isControl()
                 || batch.recordCount() == 0
-                || (settings.isReadCommitted() && aborted.contain(batch));
+                || (settings.isReadCommitted() && aborted.contains(batch));
     }
 
     /** Reads missing keys, and finishes the offsets that compaction has removed. */

@@ -1,7 +1,7 @@
 package io.taffrail.broker.queue;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.wire.QueueStateResult;
 import java.util.ArrayDeque;
@@ -25,12 +25,12 @@ final class QueueWrites {
     private static final long TIMEOUT_MS = 5_000;
     private static final int IN_FLIGHT_MAX = 2;
 
-    private record Waiting(long version, long sinceMs, Consumer<@Nullable Rejected> done) {}
+    private record Waiting(long version, long sinceMs, Consumer<@Nullable Rejection> done) {}
 
     private final Loop loop;
     private final QueuePorts ports;
     private final Supplier<CompletableFuture<QueueStateResult>> write;
-    private final Consumer<@Nullable Rejected> onResult;
+    private final Consumer<@Nullable Rejection> onResult;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long version;
     private long sentVersion;
@@ -39,7 +39,7 @@ final class QueueWrites {
     private int inFlight;
     private boolean isFlushDue;
     private boolean isClosed;
-    private @Nullable Rejected failure;
+    private @Nullable Rejection failure;
 
     /**
      * @param write sends the current state
@@ -48,7 +48,7 @@ final class QueueWrites {
             Loop loop,
             QueuePorts ports,
             Supplier<CompletableFuture<QueueStateResult>> write,
-            Consumer<@Nullable Rejected> onResult) {
+            Consumer<@Nullable Rejection> onResult) {
         this.loop = loop;
         this.ports = ports;
         this.write = write;
@@ -69,7 +69,7 @@ final class QueueWrites {
     /**
      * Calls back when all changes so far are replicated, or with the reason why that is unknown.
      */
-    void whenStored(Consumer<@Nullable Rejected> done) {
+    void whenStored(Consumer<@Nullable Rejection> done) {
         if (isStored(version)) {
             done.accept(null);
         } else {
@@ -90,7 +90,7 @@ final class QueueWrites {
     }
 
     /** Why the last write failed, or null. */
-    @Nullable Rejected failure() {
+    @Nullable Rejection failure() {
         return failure;
     }
 
@@ -110,7 +110,7 @@ final class QueueWrites {
                                 loop.execute(() -> onWritten(sending, sentMs, result.error())));
     }
 
-    private void onWritten(long written, long sentMs, @Nullable Rejected error) {
+    private void onWritten(long written, long sentMs, @Nullable Rejection error) {
         inFlight--;
         if (isClosed) {
             return;
@@ -125,7 +125,7 @@ final class QueueWrites {
             flush();
         } else if (!isStored(written)) {
             failure =
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.REQUEST_TIMED_OUT,
                             "the state of the share group cannot be stored now, so the outcome is unknown: "
                                     + error.message());
@@ -140,7 +140,7 @@ final class QueueWrites {
         onResult.accept(error);
     }
 
-    void close(Rejected reason) {
+    void close(Rejection reason) {
         isClosed = true;
         while (!waiting.isEmpty()) {
             waiting.remove().done.accept(reason);

@@ -8,8 +8,8 @@ import io.taffrail.broker.queue.state.QueueSettings;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.protocol.records.DeadLetter;
@@ -42,20 +42,20 @@ public final class Queues {
     /** A loaded queue, for metrics. */
     public record Status(String group, PartitionId partition, QueueCounts counts) {}
 
-    private record Known(
+    private record SettingsCache(
             MetadataImage image, EffectiveConfigs configs, Map<String, QueueSettings> ofGroups) {}
 
     final QueuePorts ports;
 
     // Each entry belongs to its partition's loop.
     final Map<QueueKey, Queue> open = new ConcurrentHashMap<>();
-    final Map<QueueKey, QueueLoad> loads = new ConcurrentHashMap<>();
+    final Map<QueueKey, QueueStateLoad> loads = new ConcurrentHashMap<>();
 
     private final Partitions partitions;
     private final StateStore store;
     private final LongAdder delivered = new LongAdder();
     private final AtomicReference<Totals> totals = new AtomicReference<>(Totals.NONE);
-    private volatile @Nullable Known known;
+    private volatile @Nullable SettingsCache settingsCache;
     private MetadataImage followed = MetadataImage.EMPTY;
 
     public Queues(Partitions partitions, QueuePorts ports) {
@@ -79,28 +79,29 @@ public final class Queues {
         return ports.image().get();
     }
 
-    private Known known() {
-        Known now = known;
+    private SettingsCache settingsCache() {
+        SettingsCache now = settingsCache;
         MetadataImage image = image();
         if (now == null || now.image != image || now.ofGroups.size() > SETTINGS_CACHED_MAX) {
-            now = new Known(image, ports.configs().apply(image), new ConcurrentHashMap<>());
-            known = now;
+            now = new SettingsCache(image, ports.configs().apply(image), new ConcurrentHashMap<>());
+            settingsCache = now;
         }
         return now;
     }
 
     public EffectiveConfigs configs() {
-        return known().configs;
+        return settingsCache().configs;
     }
 
     public QueueSettings settings(String group) {
-        Known now = known();
+        SettingsCache now = settingsCache();
         return now.ofGroups.computeIfAbsent(group, _ -> QueueSettings.of(now.configs, group));
     }
 
     /**
      * Runs the task on the partition's loop once the queue is loaded, or reports why it cannot be
      * loaded.
+     *
      * @param afterwards runs on that loop when the task has run or has started to wait
      * @return false if it failed immediately, in which case {@code afterwards} does not run
      */
@@ -108,13 +109,13 @@ public final class Queues {
             QueueKey key,
             Creation creation,
             Consumer<Queue> task,
-            Consumer<Rejected> failed,
+            Consumer<Rejection> failed,
             Runnable afterwards) {
         Partition partition = partitions.find(key.topicId(), key.partition());
         if (partition == null) {
             failed.accept(
-                    new Rejected(
-                            partitions.absence(key.topicId(), key.partition()),
+                    new Rejection(
+                            partitions.notFoundError(key.topicId(), key.partition()),
                             "partition %d of topic %s is not on this broker"
                                     .formatted(key.partition(), key.topicId())));
             return false;
@@ -126,7 +127,7 @@ public final class Queues {
                     if (queue != null && (queue.refresh() || queue.isOpen())) {
                         queue.run(task, failed);
                     } else {
-                        loads.computeIfAbsent(key, _ -> new QueueLoad(this, key, partition))
+                        loads.computeIfAbsent(key, _ -> new QueueStateLoad(this, key, partition))
                                 .add(creation, task, failed);
                     }
                     afterwards.run();
@@ -162,7 +163,7 @@ public final class Queues {
                 key,
                 Creation.NONE,
                 queue -> {
-                    Rejected error =
+                    Rejection error =
                             queue.state()
                                     .acknowledge(holder, acknowledgements, ports.stopwatchMs());
                     return error == null ? QueueResult.DONE : QueueResult.failed(error);
@@ -180,7 +181,7 @@ public final class Queues {
     }
 
     /** Returns the records of a delivery that was never sent. */
-    public void giveBack(QueueKey key, String holder, Delivery delivery) {
+    public void giveBack(QueueKey key, String holder, QueueDelivery delivery) {
         ifOpen(key, queue -> queue.giveBack(holder, delivery));
     }
 
@@ -193,14 +194,14 @@ public final class Queues {
 
     /** One result for each item. */
     public CompletableFuture<List<QueueResult>> execute(QueueCommand command) {
-        Rejected unsupported = QueueStateTopic.unsupported(image());
-        Rejected objection = unsupported != null ? unsupported : command.objection();
+        Rejection unsupported = QueueStateTopic.unsupported(image());
+        Rejection rejection = unsupported != null ? unsupported : command.rejection();
         List<CompletableFuture<QueueResult>> results =
                 command.items().stream()
                         .map(item ->
-                                objection != null
+                                rejection != null
                                         ? CompletableFuture.completedFuture(
-                                                QueueResult.failed(objection))
+                                                QueueResult.failed(rejection))
                                         : execute(command, item))
                         .toList();
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
@@ -221,7 +222,7 @@ public final class Queues {
             case REDRIVE ->
                     change(key, Creation.NONE, queue -> queue.deadLetters.redrive(item.offset()));
             case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
-                var asked =
+                var acknowledgement =
                         new Acknowledgement(
                                 item.offset(),
                                 item.offset(),
@@ -235,7 +236,7 @@ public final class Queues {
                                 queue.state()
                                         .settle(
                                                 QueueCommand.holder(item.token()),
-                                                asked,
+                                                acknowledgement,
                                                 ports.stopwatchMs()));
             }
         };

@@ -58,7 +58,7 @@ final class StateTable {
     private boolean isLoaded;
     private boolean isReading;
     private boolean isClosed;
-    private String obstacle = "is loading";
+    private String unavailableReason = "is loading";
 
     StateTable(Partition partition, int leaderEpoch, QueuePorts ports) {
         this.partition = partition;
@@ -84,7 +84,9 @@ final class StateTable {
                             ErrorCode.OFFSET_NOT_AVAILABLE,
                             partition.id()
                                     + " "
-                                    + (isLoaded ? "does not know the topic yet" : obstacle)));
+                                    + (isLoaded
+                                            ? "does not know the topic yet"
+                                            : unavailableReason)));
         } else if (isFenced(change, stored)) {
             done.accept(
                     QueueStateResult.failed(
@@ -171,22 +173,22 @@ final class StateTable {
                         () -> {},
                         result ->
                                 done.accept(
-                                        result instanceof AppendResult.Refused refused
+                                        result instanceof AppendResult.Rejected rejected
                                                 ? QueueStateResult.failed(
                                                         ErrorCode.OFFSET_NOT_AVAILABLE,
-                                                        refused.rejected().message())
+                                                        rejected.rejected().message())
                                                 : new QueueStateResult(null, state))));
     }
 
     /** An earlier leader may have confirmed anything that was in the log at the election. */
-    private static boolean showsAll(PartitionView view) {
+    private static boolean isFullyVisible(PartitionView view) {
         return view.isSettled();
     }
 
     private void read() {
         isReading = false;
         PartitionView view = partition.view();
-        if (view == null || !isCurrent() || !showsAll(view)) {
+        if (view == null || !isCurrent() || !isFullyVisible(view)) {
             return;
         }
         var cursor = new BatchCursor(view.log(), view.highWatermark());
@@ -204,8 +206,8 @@ final class StateTable {
             isLoaded = true;
             removeDeletedTopics();
         } catch (IOException | UnreadableMetadata e) {
-            obstacle = "cannot be read at offset " + nextOffset + ": " + e.getMessage();
-            LOG.debug("{} {}", partition.id(), obstacle, e);
+            unavailableReason = "cannot be read at offset " + nextOffset + ": " + e.getMessage();
+            LOG.debug("{} {}", partition.id(), unavailableReason, e);
             if (e instanceof IOException unreadable) {
                 partition.onUnreadable(unreadable);
             }

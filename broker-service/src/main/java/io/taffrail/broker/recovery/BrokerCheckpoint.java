@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The {@code broker-checkpoint} file: the state of this run that the next start needs, identical in
  * every log directory. See {@code docs/formats/log-directory.md} for the format and {@link
  * Checkpoint} for crash safety.
+ *
  * @param incarnations the latest processes that used the directory, oldest first
  * @param stopping the incarnations that have requested a controlled shutdown
  * @param absent the broker's directories that could not be opened in this run

@@ -5,6 +5,7 @@ import io.taffrail.kernel.metadata.LogReport.Condition;
 /**
  * Why a replica may lack records. The replica serves no requests until the controller has taken
  * this into account.
+ *
  * @param committedEnd records were committed at least up to this offset
  */
 public record Doubt(Condition condition, long committedEnd) {

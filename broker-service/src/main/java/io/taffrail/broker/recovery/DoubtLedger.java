@@ -185,24 +185,26 @@ public final class DoubtLedger {
 
     /**
      * Call before the partitions apply an image.
+     *
      * @param unsyncedTopics the topics that acknowledge without a sync as of this image
      */
     public synchronized void follow(MetadataImage next, Set<UUID> unsyncedTopics) {
         boolean wasEnabled = isEnabled();
         image = next;
-        boolean isNews = unsynced.addAll(unsyncedTopics);
+        boolean hasChanged = unsynced.addAll(unsyncedTopics);
         if (wasEnabled && !isEnabled()) {
             doubts.clear();
             deleteFiles();
-        } else if (isNews || !wasEnabled) {
+        } else if (hasChanged || !wasEnabled) {
             write();
         }
     }
 
     /**
      * Call before requesting a controlled shutdown.
+     *
      * @return false if no directory could record the shutdown, so that they would later look like
-     * older copies
+     *     older copies
      */
     public synchronized boolean prepareShutdown() {
         stopping.add(incarnations.getLast());

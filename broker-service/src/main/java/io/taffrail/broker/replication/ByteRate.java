@@ -13,22 +13,22 @@ public final class ByteRate {
     static final long UNLIMITED = Long.MAX_VALUE;
 
     /** The wait time when the rate is zero. */
-    private static final long NEVER_MS = 1_000;
+    private static final long ZERO_RATE_WAIT_MS = 1_000;
 
     private final Clock clock;
     private long bytesPerS = UNLIMITED;
-    private long paidAtNs;
+    private long availableAtNs;
 
     public ByteRate(Clock clock) {
         this.clock = clock;
-        this.paidAtNs = clock.nanoTime();
+        this.availableAtNs = clock.nanoTime();
     }
 
     /** Sets the rate. A change clears the wait time accumulated under the old rate. */
     public synchronized void limit(long newBytesPerS) {
         if (newBytesPerS != bytesPerS) {
             bytesPerS = newBytesPerS;
-            paidAtNs = clock.nanoTime();
+            availableAtNs = clock.nanoTime();
         }
     }
 
@@ -41,8 +41,8 @@ public final class ByteRate {
             return;
         }
         long nowNs = clock.nanoTime();
-        long fromNs = paidAtNs - nowNs < 0 ? nowNs : paidAtNs;
-        paidAtNs = fromNs + (long) (bytes * 1e9 / bytesPerS);
+        long fromNs = availableAtNs - nowNs < 0 ? nowNs : availableAtNs;
+        availableAtNs = fromNs + (long) (bytes * 1e9 / bytesPerS);
     }
 
     /** The milliseconds to wait before sending more; 0 if none. */
@@ -51,9 +51,9 @@ public final class ByteRate {
             return 0;
         }
         if (bytesPerS == 0) {
-            return NEVER_MS;
+            return ZERO_RATE_WAIT_MS;
         }
-        long aheadNs = paidAtNs - clock.nanoTime();
+        long aheadNs = availableAtNs - clock.nanoTime();
         return aheadNs <= 0 ? 0 : aheadNs / 1_000_000 + 1;
     }
 }

@@ -8,8 +8,9 @@ import java.util.function.IntToLongFunction;
  * contact with the controllers is not enough: they may all be down, and every leader then
  * continues. Followers keep fetching as long as they know no other leader, so if they stop too,
  * they either follow another leader or cannot reach this broker.
+ *
  * @param controllerSilenceMaxMs the time without contact after which the controllers move a
- * broker's leaderships
+ *     broker's leaderships
  * @param followerSilenceMaxMs several times the longest pause between two fetches of a follower
  */
 public record DeposedLeaderRule(long controllerSilenceMaxMs, long followerSilenceMaxMs) {

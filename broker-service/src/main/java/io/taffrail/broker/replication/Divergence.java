@@ -15,18 +15,19 @@ public final class Divergence {
     /**
      * The offset to which the follower must truncate. If it does not know the leader's epoch, it
      * may need another round from there.
-     * @param leaders the leader's response for the follower's last epoch
-     * @param followers the follower's own end of the leader's epoch
+     *
+     * @param leaderEnd the leader's response for the follower's last epoch
+     * @param followerEnd the follower's own end of the leader's epoch
      * @param endOffset the follower's log end offset
      */
-    public static long truncationOffset(EpochEnd leaders, EpochEnd followers, long endOffset) {
-        if (followers.epoch() < 0) {
+    public static long truncationOffset(EpochEnd leaderEnd, EpochEnd followerEnd, long endOffset) {
+        if (followerEnd.epoch() < 0) {
             // The logs share no epoch: truncate to the offset that the leader reported.
-            return Math.min(Math.max(0, leaders.endOffset()), endOffset);
+            return Math.min(Math.max(0, leaderEnd.endOffset()), endOffset);
         }
-        if (followers.epoch() != leaders.epoch()) {
-            return Math.min(followers.endOffset(), endOffset);
+        if (followerEnd.epoch() != leaderEnd.epoch()) {
+            return Math.min(followerEnd.endOffset(), endOffset);
         }
-        return Math.min(Math.min(leaders.endOffset(), followers.endOffset()), endOffset);
+        return Math.min(Math.min(leaderEnd.endOffset(), followerEnd.endOffset()), endOffset);
     }
 }

@@ -12,15 +12,15 @@ public enum EpochComparison {
 
     /**
      * @param known this broker's leader epoch; negative if it does not serve the partition
-     * @param named the epoch in the request; negative if unspecified
+     * @param requested the epoch in the request; negative if unspecified
      */
-    public static EpochComparison of(int known, int named) {
+    public static EpochComparison of(int known, int requested) {
         if (known < 0) {
             return NOT_SERVING;
         }
-        if (named >= 0 && named < known) {
+        if (requested >= 0 && requested < known) {
             return FENCED;
         }
-        return named > known ? UNKNOWN : CURRENT;
+        return requested > known ? UNKNOWN : CURRENT;
     }
 }

@@ -26,12 +26,12 @@ final class FollowerProgress {
     private long goalOffset = UNKNOWN;
 
     private long goalMs;
-    private boolean isAway;
+    private boolean isRemoved;
     private boolean wasRemovedWhileActive;
 
     /**
      * @param caughtUpMs when it is assumed to have been caught up: the current time for an ISR
-     * member, which gives it time for its first fetch
+     *     member, which gives it time for its first fetch
      */
     FollowerProgress(long caughtUpMs) {
         this.caughtUpMs = caughtUpMs;
@@ -54,6 +54,7 @@ final class FollowerProgress {
 
     /**
      * Records a fetch, which implies that all records before its offset are on the follower's disk.
+     *
      * @return false if the fetch is from an earlier incarnation and was ignored
      */
     boolean onFetch(
@@ -78,7 +79,7 @@ final class FollowerProgress {
             goalOffset = leaderEndOffset;
             goalMs = nowMs;
         }
-        isAway = false;
+        isRemoved = false;
         wasRemovedWhileActive = false;
         nodeEpoch = ofNodeEpoch;
         durableEndOffset = fetchOffset;
@@ -93,7 +94,7 @@ final class FollowerProgress {
      * caught up until now.
      */
     void onLeaderGrows(long endOffsetBefore, long nowMs) {
-        if (durableEndOffset >= endOffsetBefore && !isAway) {
+        if (durableEndOffset >= endOffsetBefore && !isRemoved) {
             caughtUpMs = nowMs;
         }
     }
@@ -102,8 +103,8 @@ final class FollowerProgress {
      * Called when the follower is removed from the ISR and may be dead. Its position counts as
      * caught up only until the log grows; after that, only new fetches count.
      */
-    void onAway() {
-        isAway = true;
+    void onRemoved() {
+        isRemoved = true;
         caughtUpMs = LONG_AGO_MS;
         leaderEndWhenFetched = UNKNOWN;
         goalOffset = UNKNOWN;
@@ -142,7 +143,7 @@ final class FollowerProgress {
     }
 
     /** Whether it has been caught up within the given time. */
-    boolean isInStep(long leaderEndOffset, long nowMs, long lagMaxMs) {
+    boolean isCaughtUpWithin(long leaderEndOffset, long nowMs, long lagMaxMs) {
         return durableEndOffset >= leaderEndOffset || nowMs - caughtUpMs <= lagMaxMs;
     }
 }

@@ -43,12 +43,13 @@ final class IsrState {
     }
 
     /** Drops a proposal that was rejected and can never be accepted. */
-    void withdraw() {
+    void dropProposal() {
         proposed = null;
     }
 
     /**
      * Applies the controller's decision, from whichever source delivers it first.
+     *
      * @return whether it was newer than the known state
      */
     boolean onDecided(int atPartitionEpoch, List<Integer> isr) {

@@ -43,18 +43,18 @@ public final class LeaderState {
     private long highWatermark;
     private long startOffset;
     private long startMovedMs;
-    private long refusedUntilMs = Long.MIN_VALUE;
+    private long nextProposalMs = Long.MIN_VALUE;
     private boolean isOutrunning;
 
     /**
      * @param endOffset the leader's log end offset at the start of its epoch
      * @param highWatermark the last known high watermark
      * @param minInSyncReplicas the topic's setting; if the topic has fewer replicas, all are
-     * required
+     *     required
      * @param lagMaxMs {@code replica.lag.time.max.ms}: a follower that has not been caught up for
-     * this long is out of sync
+     *     this long is out of sync
      * @param isActive whether the controller allows a broker to serve; the leader does not wait for
-     * an inactive broker to join, although it may still fetch while it shuts down (KIP-841)
+     *     an inactive broker to join, although it may still fetch while it shuts down (KIP-841)
      */
     public LeaderState(
             int localId,
@@ -146,7 +146,7 @@ public final class LeaderState {
      * Requires this log start offset of in-sync replicas, so that an election cannot restore
      * deleted records. An ISR member has {@code replica.lag.time.max.ms} to reach it.
      */
-    public void requireStart(long offset, long nowMs) {
+    public void requireLogStartOffset(long offset, long nowMs) {
         if (offset > startOffset) {
             startOffset = offset;
             startMovedMs = nowMs;
@@ -166,6 +166,7 @@ public final class LeaderState {
 
     /**
      * Records that the leader's log is durable up to that offset.
+     *
      * @return whether the high watermark advanced
      */
     public boolean onLocalDurable(long offset, long nowMs) {
@@ -176,8 +177,9 @@ public final class LeaderState {
 
     /**
      * Records a fetch, which implies that all records before its offset are on the follower's disk.
+     *
      * @param nodeEpoch the epoch of the follower's registration, which distinguishes its
-     * incarnations
+     *     incarnations
      * @param logStartOffset the log start offset on its disk
      * @return whether the high watermark advanced
      */
@@ -189,13 +191,14 @@ public final class LeaderState {
             return false;
         }
         if (!isr.mayContain(replicaId) && !isActive.test(replicaId)) {
-            follower.onAway();
+            follower.onRemoved();
         }
         return advance(nowMs);
     }
 
     /**
      * Applies a change of the partition under the same leader.
+     *
      * @return whether the high watermark advanced
      */
     public boolean onChanged(PartitionImage image, long nowMs) {
@@ -206,7 +209,7 @@ public final class LeaderState {
         }
         followers.forEach((id, follower) -> {
             if (before.contains(id) && !isr.decided().contains(id)) {
-                follower.onAway();
+                follower.onRemoved();
                 if (isActive.test(id)) {
                     follower.onRemovedWhileActive();
                 }
@@ -216,13 +219,13 @@ public final class LeaderState {
     }
 
     /** Drops a rejected proposal, and delays the next one. */
-    public boolean onProposalRefused(Proposal proposal, long nowMs, long pauseMs) {
+    public boolean onProposalRejected(Proposal proposal, long nowMs, long pauseMs) {
         if (proposal.partitionEpoch() != isr.partitionEpoch()) {
             // Stale: the partition has changed since, and there may be another proposal.
             return false;
         }
-        isr.withdraw();
-        refusedUntilMs = nowMs + pauseMs;
+        isr.dropProposal();
+        nextProposalMs = nowMs + pauseMs;
         return advance(nowMs);
     }
 
@@ -236,12 +239,12 @@ public final class LeaderState {
      * replica in it counts as in sync until the controller responds.
      */
     public @Nullable Proposal propose(long localNodeEpoch, long nowMs) {
-        if (isr.isUndecided() || nowMs < refusedUntilMs) {
+        if (isr.isUndecided() || nowMs < nextProposalMs) {
             return null;
         }
         List<Integer> wanted = new ArrayList<>(assigned.replicas().size());
         for (int id : assigned.replicas()) {
-            if (id == localId || isToBeInSync(id, nowMs)) {
+            if (id == localId || belongsInIsr(id, nowMs)) {
                 wanted.add(id);
             }
         }
@@ -286,7 +289,7 @@ public final class LeaderState {
         this.isOutrunning = isOutrunning;
     }
 
-    private boolean isToBeInSync(int id, long nowMs) {
+    private boolean belongsInIsr(int id, long nowMs) {
         FollowerProgress follower = followers.get(id);
         if (follower == null) {
             return false;
@@ -299,19 +302,20 @@ public final class LeaderState {
                     isOutrun
                             ? OUTRUN_FACTOR * Math.min(limitMs, Long.MAX_VALUE / OUTRUN_FACTOR)
                             : limitMs;
-            return follower.isInStep(endOffset, nowMs, allowedMs)
+            return follower.isCaughtUpWithin(endOffset, nowMs, allowedMs)
                     && (hasStart || nowMs - startMovedMs <= limitMs);
         }
-        long has = follower.durableEndOffset();
+        long followerEnd = follower.durableEndOffset();
         return hasStart
-                && has >= highWatermark
-                && has >= epochStartOffset
-                && follower.isInStep(endOffset, nowMs, lagMaxMs.getAsLong())
+                && followerEnd >= highWatermark
+                && followerEnd >= epochStartOffset
+                && follower.isCaughtUpWithin(endOffset, nowMs, lagMaxMs.getAsLong())
                 && isActive.test(id);
     }
 
     /**
      * The lag of one follower.
+     *
      * @param endOffset its durable end offset; -1 before its first fetch
      * @param records the number of offsets that it lacks; -1 before its first fetch
      * @param ms the time since it was last caught up; 0 if it is, -1 if unknown
@@ -322,9 +326,10 @@ public final class LeaderState {
     public Map<Integer, FollowerLag> lags(long nowMs) {
         Map<Integer, FollowerLag> lags = new HashMap<>();
         followers.forEach((id, follower) -> {
-            long has = follower.durableEndOffset();
-            long records = has < 0 ? -1 : Math.max(0, endOffset - has);
-            lags.put(id, new FollowerLag(has, records, follower.behindMs(endOffset, nowMs)));
+            long followerEnd = follower.durableEndOffset();
+            long records = followerEnd < 0 ? -1 : Math.max(0, endOffset - followerEnd);
+            lags.put(
+                    id, new FollowerLag(followerEnd, records, follower.behindMs(endOffset, nowMs)));
         });
         return lags;
     }
@@ -344,7 +349,7 @@ public final class LeaderState {
                                     : 1);
             boolean isCatchingUp =
                     follower.durableEndOffset() >= 0
-                            && follower.isInStep(endOffset, nowMs, closeMs)
+                            && follower.isCaughtUpWithin(endOffset, nowMs, closeMs)
                             && isActive.test(entry.getKey());
             // Waits for a follower that is about to join, or under load none could ever join.
             if (isr.mayContain(entry.getKey()) || isCatchingUp) {

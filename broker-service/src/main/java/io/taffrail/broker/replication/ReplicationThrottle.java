@@ -25,7 +25,7 @@ import java.util.UUID;
 public final class ReplicationThrottle {
 
     /** A change of the rate or of the lists is noticed within this time. */
-    private static final long LOOK_AGAIN_MS = 1_000;
+    private static final long RECHECK_MS = 1_000;
 
     private final int localId;
     private final ByteRate asLeader;
@@ -68,9 +68,10 @@ public final class ReplicationThrottle {
 
     /**
      * Whether the data that this broker sends to that follower is throttled.
+     *
      * @param fetchOffset the follower's fetch offset
      */
-    public boolean countsAsLeader(
+    public boolean isThrottledAsLeader(
             UUID topicId, int partition, int follower, long fetchOffset, long highWatermark) {
         return asLeader.isLimited()
                 && fetchOffset < highWatermark
@@ -81,10 +82,11 @@ public final class ReplicationThrottle {
 
     /**
      * Whether the data that this broker fetches for that partition is throttled.
+     *
      * @param fetchOffset this broker's fetch offset
      * @param highWatermark the leader's last reported high watermark
      */
-    public boolean countsAsFollower(
+    public boolean isThrottledAsFollower(
             UUID topicId, int partition, long fetchOffset, long highWatermark) {
         return asFollower.isLimited()
                 && fetchOffset < highWatermark
@@ -94,7 +96,7 @@ public final class ReplicationThrottle {
     }
 
     /** Whether the leader quota is currently exhausted. */
-    public boolean isSpentAsLeader() {
+    public boolean isLeaderQuotaExhausted() {
         return asLeader.waitMs() > 0;
     }
 
@@ -103,7 +105,7 @@ public final class ReplicationThrottle {
      * immediately.
      */
     public long waitMsAsLeader() {
-        return Math.min(LOOK_AGAIN_MS, asLeader.waitMs());
+        return Math.min(RECHECK_MS, asLeader.waitMs());
     }
 
     public void sentAsLeader(long bytes) {
@@ -119,7 +121,7 @@ public final class ReplicationThrottle {
      * immediately.
      */
     public long waitMsAsFollower() {
-        return Math.min(LOOK_AGAIN_MS, asFollower.waitMs());
+        return Math.min(RECHECK_MS, asFollower.waitMs());
     }
 
     private boolean isRebalanced(UUID topicId, int partition, int replica) {
@@ -137,7 +139,7 @@ public final class ReplicationThrottle {
         var topic = now.topic(topicId);
         String list =
                 topic == null ? null : now.configs(ConfigResource.topic(topic.name())).get(setting);
-        return list != null && parsed(list).holds(partition, localId);
+        return list != null && parsed(list).contains(partition, localId);
     }
 
     private ThrottledReplicas parsed(String list) {

@@ -4,8 +4,8 @@ import io.taffrail.broker.schema.SchemaLog.Bounds;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import io.taffrail.schema.EntryCodec;
-import io.taffrail.schema.EntryCodec.UnreadableEntry;
+import io.taffrail.schema.RegistryEntryCodec;
+import io.taffrail.schema.RegistryEntryCodec.UnreadableEntry;
 import io.taffrail.schema.RegistryImage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The registry's state, as far as its topic has been read.
+ *
  * @param topicId the ID of the registry's topic
  * @param nextOffset the next offset to read
  */
@@ -73,7 +74,7 @@ record RegistryCopy(UUID topicId, long nextOffset, RegistryImage image) {
             return image;
         }
         try {
-            return image.evolve(EntryCodec.read(key, bytes(record.value())));
+            return image.evolve(RegistryEntryCodec.read(key, bytes(record.value())));
         } catch (UnreadableEntry | RuntimeException e) {
             // Any client may write to the topic, and an invalid entry must not stop a broker.
             LOG.warn(

@@ -34,7 +34,7 @@ public final class RegistryReader {
      * The minimum pause between two requested reads, because a producer may keep sending an
      * unregistered schema.
      */
-    private static final long REST_MS = 5;
+    private static final long PAUSE_MS = 5;
 
     /** The periodic refresh is needed only to detect permanent deletions. */
     private static final long REFRESH_MS = 5_000;
@@ -43,9 +43,9 @@ public final class RegistryReader {
 
     private final Loop loop;
     private final SchemaLog log;
-    private final Supplier<CompletableFuture<Boolean>> news;
+    private final Supplier<CompletableFuture<Boolean>> refreshMetadata;
 
-    private final List<Question> questions = new ArrayList<>();
+    private final List<CatchUpRequest> requests = new ArrayList<>();
     private RegistryCopy copy = RegistryCopy.NOTHING;
     private boolean isFollowing;
     private boolean isReading;
@@ -55,17 +55,18 @@ public final class RegistryReader {
     /** Written by the loop, read by any thread. */
     private volatile RegistryImage image = RegistryImage.EMPTY;
 
-    private record Question(CompletableFuture<Boolean> answer, Loop.Timer limit) {}
+    private record CatchUpRequest(CompletableFuture<Boolean> result, Loop.Timer timeout) {}
 
     /**
      * @param loop a dedicated loop, because the first read may take long
-     * @param news refreshes the metadata from the controller; completes with false if there is no
-     * response
+     * @param refreshMetadata refreshes the metadata from the controller; completes with false if
+     *     there is no response
      */
-    public RegistryReader(Loop loop, SchemaLog log, Supplier<CompletableFuture<Boolean>> news) {
+    public RegistryReader(
+            Loop loop, SchemaLog log, Supplier<CompletableFuture<Boolean>> refreshMetadata) {
         this.loop = loop;
         this.log = log;
-        this.news = news;
+        this.refreshMetadata = refreshMetadata;
     }
 
     /** The most recently read state. */
@@ -104,27 +105,29 @@ public final class RegistryReader {
      * timeout.
      */
     CompletableFuture<Boolean> catchUp() {
-        var answer = new CompletableFuture<Boolean>();
+        var result = new CompletableFuture<Boolean>();
         loop.execute(() -> {
-            questions.add(new Question(answer, loop.schedule(WAIT_MS_MAX, () -> giveUp(answer))));
+            requests.add(
+                    new CatchUpRequest(result, loop.schedule(WAIT_MS_MAX, () -> giveUp(result))));
             if (!isReading) {
                 read();
             }
         });
-        return answer;
+        return result;
     }
 
-    private void giveUp(CompletableFuture<Boolean> answer) {
-        questions.removeIf(question -> question.answer() == answer);
-        answer.complete(false);
+    private void giveUp(CompletableFuture<Boolean> result) {
+        requests.removeIf(request -> request.result() == result);
+        result.complete(false);
     }
 
     private void read() {
         isReading = true;
-        List<Question> asked = List.copyOf(questions);
-        CompletableFuture<Boolean> whoLeads =
-                asked.isEmpty() ? CompletableFuture.completedFuture(true) : news.get();
-        whoLeads.thenCompose(isKnown ->
+        List<CatchUpRequest> pending = List.copyOf(requests);
+        CompletableFuture<Boolean> refreshed =
+                pending.isEmpty() ? CompletableFuture.completedFuture(true) : refreshMetadata.get();
+        refreshed
+                .thenCompose(isKnown ->
                         isKnown
                                 ? log.bounds()
                                 : CompletableFuture.<Optional<Bounds>>failedFuture(
@@ -132,19 +135,19 @@ public final class RegistryReader {
                 .whenComplete((bounds, failure) ->
                         loop.execute(() -> {
                             if (failure == null) {
-                                readOn(asked, bounds, copy.within(bounds));
+                                readOn(pending, bounds, copy.within(bounds));
                             } else {
                                 tryAgain(failure);
                             }
                         }));
     }
 
-    private void readOn(List<Question> asked, Optional<Bounds> bounds, RegistryCopy soFar) {
+    private void readOn(List<CatchUpRequest> pending, Optional<Bounds> bounds, RegistryCopy soFar) {
         if (isFollowing) {
             copy = soFar;
         }
         if (bounds.isEmpty() || soFar.nextOffset() >= bounds.get().endOffset()) {
-            finish(asked);
+            finish(pending);
             return;
         }
         // Treat a thrown exception as a failed read, not as a bug in the loop.
@@ -153,7 +156,7 @@ public final class RegistryReader {
                 .whenComplete((batches, failure) ->
                         loop.execute(() -> {
                             if (failure == null) {
-                                take(asked, bounds, soFar, batches);
+                                take(pending, bounds, soFar, batches);
                             } else {
                                 tryAgain(failure);
                             }
@@ -161,11 +164,14 @@ public final class RegistryReader {
     }
 
     private void take(
-            List<Question> asked, Optional<Bounds> bounds, RegistryCopy soFar, ByteBuffer batches) {
+            List<CatchUpRequest> pending,
+            Optional<Bounds> bounds,
+            RegistryCopy soFar,
+            ByteBuffer batches) {
         try {
             RegistryCopy next = soFar.with(batches);
             if (next.nextOffset() > soFar.nextOffset()) {
-                readOn(asked, bounds, next);
+                readOn(pending, bounds, next);
             } else {
                 tryAgain(
                         new IllegalStateException(
@@ -176,24 +182,24 @@ public final class RegistryReader {
         }
     }
 
-    private void finish(List<Question> asked) {
+    private void finish(List<CatchUpRequest> pending) {
         image = copy.image();
         isFailing = false;
-        if (asked.isEmpty()) {
-            rest();
+        if (pending.isEmpty()) {
+            endRead();
             return;
         }
-        loop.schedule(REST_MS, this::rest);
-        questions.removeAll(asked);
-        for (Question question : asked) {
-            question.limit().cancel();
-            question.answer().complete(true);
+        loop.schedule(PAUSE_MS, this::endRead);
+        requests.removeAll(pending);
+        for (CatchUpRequest request : pending) {
+            request.timeout().cancel();
+            request.result().complete(true);
         }
     }
 
-    private void rest() {
+    private void endRead() {
         isReading = false;
-        if (!questions.isEmpty()) {
+        if (!requests.isEmpty()) {
             read();
         }
     }
@@ -205,7 +211,7 @@ public final class RegistryReader {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             LOG.warn("{} is currently unreadable: {}", SchemaLog.TOPIC, cause.toString());
         }
-        if (questions.isEmpty()) {
+        if (requests.isEmpty()) {
             isReading = false;
         } else {
             loop.schedule(RETRY_MS, this::read);

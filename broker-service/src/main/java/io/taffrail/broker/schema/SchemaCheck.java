@@ -6,29 +6,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The schema validation that a topic requires of its records.
+ *
  * @param keys null if keys are not validated
  * @param values null if values are not validated
  */
-record SchemaCheck(@Nullable PartSchemas keys, @Nullable PartSchemas values)
+record SchemaCheck(@Nullable SchemaIdValidator keys, @Nullable SchemaIdValidator values)
         implements RecordCheck {
 
     @Override
-    public Verdict judge(BatchReader record) {
-        Verdict ofKey = keys == null ? Verdict.FITS : keys.judge(record);
-        if (values == null || ofKey == Verdict.MISFIT) {
+    public Verdict validate(BatchReader record) {
+        Verdict ofKey = keys == null ? Verdict.FITS : keys.validate(record);
+        if (values == null || ofKey == Verdict.VIOLATION) {
             return ofKey;
         }
-        Verdict ofValue = values.judge(record);
+        Verdict ofValue = values.validate(record);
         return ofValue == Verdict.FITS ? ofKey : ofValue;
     }
 
     @Override
-    public String objection(BatchReader record) {
-        String ofKey = keys == null ? null : keys.objection(record);
+    public String violation(BatchReader record) {
+        String ofKey = keys == null ? null : keys.violation(record);
         if (ofKey != null) {
             return ofKey;
         }
-        String ofValue = values == null ? null : values.objection(record);
+        String ofValue = values == null ? null : values.violation(record);
         return ofValue == null ? "has a schema that was only just registered: retry" : ofValue;
     }
 }

@@ -36,10 +36,10 @@ public final class SchemaChecks implements TopicSchemas {
                 hasValues ? part(topic, false, configs, SchemaConfigs.VALUE_STRATEGY) : null);
     }
 
-    private PartSchemas part(
+    private SchemaIdValidator part(
             String topic, boolean isKey, EffectiveConfigs configs, String strategy) {
         Naming naming = Naming.of(configs.topicText(topic, strategy));
-        return new PartSchemas(registry::image, new SubjectRule(naming, topic, isKey));
+        return new SchemaIdValidator(registry::image, new SubjectRule(naming, topic, isKey));
     }
 
     @Override

@@ -13,6 +13,7 @@ public interface SchemaLog {
 
     /**
      * The readable range of the topic.
+     *
      * @param topicId changes if the topic is deleted and recreated
      * @param leaderEpoch the epoch of the leader that reported the range
      * @param startOffset the log start offset

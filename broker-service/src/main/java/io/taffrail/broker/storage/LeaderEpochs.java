@@ -62,6 +62,7 @@ public final class LeaderEpochs {
      * The largest epoch not above the requested one, and its end offset. Returns (-1, -1) if this
      * log has no such epoch, or if the requested epoch is newer than all, because its end is
      * unknown.
+     *
      * @param logEndOffset the current end of the newest epoch
      */
     public EpochEnd endOffsetFor(int epoch, long logEndOffset) {

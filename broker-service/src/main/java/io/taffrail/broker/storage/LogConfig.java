@@ -6,16 +6,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The topic settings that apply to logs, with Kafka's names and defaults except for {@code
  * flush.messages}.
+ *
  * @param segmentBytes {@code segment.bytes}: a segment rolls before it would exceed this size
  * @param segmentMs {@code segment.ms}: a segment rolls when its first record is this old
  * @param segmentJitterMs {@code segment.jitter.ms}: the maximum subtracted from {@code segment.ms},
- * so that a node's logs do not all roll at once
+ *     so that a node's logs do not all roll at once
  * @param indexBytes {@code segment.index.bytes}: a segment also rolls when an index reaches this
- * size
+ *     size
  * @param indexIntervalBytes {@code index.interval.bytes}: log bytes between two index entries
  * @param maxMessageBytes {@code max.message.bytes}: the maximum size of a batch as received
  * @param compression {@code compression.type}: how batches are stored; null keeps the producer's
- * compression
+ *     compression
  * @param isLogAppendTime {@code message.timestamp.type} is {@code LogAppendTime}
  * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}
  * @param timestampAfterMaxMs {@code message.timestamp.after.max.ms}
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param retentionBytes {@code retention.bytes}, or -1 for no limit
  * @param fileDeleteDelayMs {@code file.delete.delay.ms}: how long a deleted segment stays readable
  * @param flushMessages {@code flush.messages}: 1 (the default) syncs before an append counts as
- * durable; higher values leave syncing to the operating system, as Kafka does by default
+ *     durable; higher values leave syncing to the operating system, as Kafka does by default
  * @param flushMs {@code flush.ms}: the maximum time that an append stays unsynced in that case
  * @param isDeleted {@code cleanup.policy} contains {@code delete}
  * @param isCompacted {@code cleanup.policy} contains {@code compact}
@@ -84,6 +85,7 @@ public record LogConfig(
 
     /**
      * The age at which a segment rolls. Jitter reduces it by at most half.
+     *
      * @param seed determines the jitter
      */
     public long rollMs(long seed) {
@@ -92,24 +94,24 @@ public record LogConfig(
     }
 
     public LogConfig withSegmentBytes(int bytes) {
-        return change().segmentBytes(bytes).done();
+        return toBuilder().segmentBytes(bytes).build();
     }
 
     public LogConfig withIndexIntervalBytes(int bytes) {
-        return change().indexIntervalBytes(bytes).done();
+        return toBuilder().indexIntervalBytes(bytes).build();
     }
 
     public LogConfig withRetention(long ms, long bytes) {
-        return change().retentionMs(ms).retentionBytes(bytes).done();
+        return toBuilder().retentionMs(ms).retentionBytes(bytes).build();
     }
 
     /** A builder initialized with these settings. */
-    public Change change() {
-        return new Change(this);
+    public Builder toBuilder() {
+        return new Builder(this);
     }
 
     /** Builds a modified configuration. */
-    public static final class Change {
+    public static final class Builder {
         private int segmentBytes;
         private long segmentMs;
         private long segmentJitterMs;
@@ -130,7 +132,7 @@ public record LogConfig(
         private CompactionRules compaction;
         private @Nullable RecordCheck recordCheck;
 
-        private Change(LogConfig from) {
+        private Builder(LogConfig from) {
             segmentBytes = from.segmentBytes;
             segmentMs = from.segmentMs;
             segmentJitterMs = from.segmentJitterMs;
@@ -152,102 +154,102 @@ public record LogConfig(
             recordCheck = from.recordCheck;
         }
 
-        public Change segmentBytes(int value) {
+        public Builder segmentBytes(int value) {
             segmentBytes = value;
             return this;
         }
 
-        public Change segmentMs(long value) {
+        public Builder segmentMs(long value) {
             segmentMs = value;
             return this;
         }
 
-        public Change segmentJitterMs(long value) {
+        public Builder segmentJitterMs(long value) {
             segmentJitterMs = value;
             return this;
         }
 
-        public Change indexBytes(int value) {
+        public Builder indexBytes(int value) {
             indexBytes = value;
             return this;
         }
 
-        public Change indexIntervalBytes(int value) {
+        public Builder indexIntervalBytes(int value) {
             indexIntervalBytes = value;
             return this;
         }
 
-        public Change maxMessageBytes(int value) {
+        public Builder maxMessageBytes(int value) {
             maxMessageBytes = value;
             return this;
         }
 
-        public Change compression(@Nullable StoredCompression value) {
+        public Builder compression(@Nullable StoredCompression value) {
             compression = value;
             return this;
         }
 
-        public Change isLogAppendTime(boolean value) {
+        public Builder isLogAppendTime(boolean value) {
             isLogAppendTime = value;
             return this;
         }
 
-        public Change timestampBeforeMaxMs(long value) {
+        public Builder timestampBeforeMaxMs(long value) {
             timestampBeforeMaxMs = value;
             return this;
         }
 
-        public Change timestampAfterMaxMs(long value) {
+        public Builder timestampAfterMaxMs(long value) {
             timestampAfterMaxMs = value;
             return this;
         }
 
-        public Change retentionMs(long value) {
+        public Builder retentionMs(long value) {
             retentionMs = value;
             return this;
         }
 
-        public Change retentionBytes(long value) {
+        public Builder retentionBytes(long value) {
             retentionBytes = value;
             return this;
         }
 
-        public Change fileDeleteDelayMs(long value) {
+        public Builder fileDeleteDelayMs(long value) {
             fileDeleteDelayMs = value;
             return this;
         }
 
-        public Change flushMessages(long value) {
+        public Builder flushMessages(long value) {
             flushMessages = value;
             return this;
         }
 
-        public Change flushMs(long value) {
+        public Builder flushMs(long value) {
             flushMs = value;
             return this;
         }
 
-        public Change isDeleted(boolean value) {
+        public Builder isDeleted(boolean value) {
             isDeleted = value;
             return this;
         }
 
-        public Change isCompacted(boolean value) {
+        public Builder isCompacted(boolean value) {
             isCompacted = value;
             return this;
         }
 
-        public Change compaction(CompactionRules value) {
+        public Builder compaction(CompactionRules value) {
             compaction = value;
             return this;
         }
 
-        public Change recordCheck(@Nullable RecordCheck value) {
+        public Builder recordCheck(@Nullable RecordCheck value) {
             recordCheck = value;
             return this;
         }
 
-        public LogConfig done() {
+        public LogConfig build() {
             return new LogConfig(
                     segmentBytes,
                     segmentMs,

@@ -13,12 +13,12 @@ public interface RecordCheck {
         FITS,
         /** The record refers to something that is unknown on this broker but may exist. */
         UNKNOWN,
-        MISFIT
+        VIOLATION
     }
 
     /** Validates the reader's current record. Called for each record. */
-    Verdict judge(BatchReader record);
+    Verdict validate(BatchReader record);
 
     /** The record's violation, worded as the end of a sentence about it. */
-    String objection(BatchReader record);
+    String violation(BatchReader record);
 }

@@ -16,7 +16,7 @@ import io.taffrail.protocol.wire.AppendIfResponse;
 import io.taffrail.protocol.wire.AppendOutcome;
 import io.taffrail.protocol.wire.AppendOutcome.Appended;
 import io.taffrail.protocol.wire.AppendOutcome.Changed;
-import io.taffrail.protocol.wire.AppendOutcome.LookAgain;
+import io.taffrail.protocol.wire.AppendOutcome.ReadAgain;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -97,10 +97,10 @@ class AppendIfTest {
         ask(new AppendCondition(utf8("x"), NONE, 0, false), batch("x", large));
         ask(new AppendCondition(utf8("y"), NONE, 1, false), batch("y", large));
 
-        assertThat(write("a", NONE, 0)).isEqualTo(new LookAgain());
+        assertThat(write("a", NONE, 0)).isEqualTo(new ReadAgain());
         assertThat(write("a", NONE, 1)).isEqualTo(new Appended(2, -1));
         // The log may have lost records that the writer has seen.
-        assertThat(write("b", NONE, 9)).isEqualTo(new LookAgain());
+        assertThat(write("b", NONE, 9)).isEqualTo(new ReadAgain());
     }
 
     @Test
@@ -113,7 +113,7 @@ class AppendIfTest {
                 .isEqualTo(new Changed(6));
         assertThat(writeThree(AppendCondition.nothingSince(7)))
                 .as("the log has lost something")
-                .isEqualTo(new LookAgain());
+                .isEqualTo(new ReadAgain());
         assertThat(endOffset()).isEqualTo(6);
     }
 
@@ -160,7 +160,7 @@ class AppendIfTest {
                                 Acks.ALL,
                                 Long.MAX_VALUE,
                                 () -> {},
-                                answer -> {}));
+                                response -> {}));
     }
 
     @Test
@@ -181,9 +181,9 @@ class AppendIfTest {
         return outcome(ask(condition, batch(key, utf8("v"))));
     }
 
-    private static AppendOutcome outcome(AppendIfResponse answer) {
-        assertThat(answer.errorCode()).as(answer.message()).isZero();
-        return answer.outcome();
+    private static AppendOutcome outcome(AppendIfResponse response) {
+        assertThat(response.errorCode()).as(response.message()).isZero();
+        return response.outcome();
     }
 
     private AppendIfResponse ask(AppendCondition condition, byte[] batch) throws Exception {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.partition.LoneBroker;
 import io.taffrail.broker.storage.compact.CompactorActivity;
-import io.taffrail.broker.storage.read.CompactionStanding;
+import io.taffrail.broker.storage.read.LogCompactionStatus;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCompaction.Log;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;
@@ -25,7 +25,7 @@ class BrokerCompactionTest {
 
     @TempDir Path root;
 
-    private @Nullable CompactionStanding standing;
+    private @Nullable LogCompactionStatus standing;
     private @Nullable CompactorActivity activity = ACTIVITY;
     private OneHandler handler;
 
@@ -45,7 +45,7 @@ class BrokerCompactionTest {
 
     @Test
     void theLogsOfATopicAreReportedWithTheirStatus() throws Exception {
-        standing = new CompactionStanding(7, 300, 100, 5_000, 900, null);
+        standing = new LogCompactionStatus(7, 300, 100, 5_000, 900, null);
         assertThat(ask(LoneBroker.TOPIC))
                 .isEqualTo(
                         new BrokerCompaction(
@@ -70,7 +70,7 @@ class BrokerCompactionTest {
 
     @Test
     void withoutATopicTheUncleanableLogsAreReported() throws Exception {
-        standing = new CompactionStanding(0, 0, 100, -1, 0, "batch 3 is damaged");
+        standing = new LogCompactionStatus(0, 0, 100, -1, 0, "batch 3 is damaged");
         assertThat(ask(null).logs())
                 .singleElement()
                 .satisfies(log -> assertThat(log.failure()).isEqualTo("batch 3 is damaged"));

@@ -50,7 +50,7 @@ class BrokerCountersTest {
 
     @Test
     void countersIncreaseWithWritesAndReads() throws Exception {
-        BrokerCounters before = ask(BrokerCounters.NOTHING, null);
+        BrokerCounters before = ask(BrokerCounters.NO_STAMP, null);
         assertThat(before.topics())
                 .as("the log is open, and empty")
                 .containsExactly(new Topic(LoneBroker.TOPIC, 0, 0, 0, 0));
@@ -73,7 +73,7 @@ class BrokerCountersTest {
     @Test
     void topicsAreNotReportedAgainWhileNothingChanges() throws Exception {
         broker.append(5);
-        BrokerCounters first = ask(BrokerCounters.NOTHING, null);
+        BrokerCounters first = ask(BrokerCounters.NO_STAMP, null);
         assertThat(ask(first.stamp(), null).topics()).isNull();
         broker.append(1);
         assertThat(ask(first.stamp(), null).topics()).hasSize(1);
@@ -85,7 +85,7 @@ class BrokerCountersTest {
         broker.otherHasAll();
         broker.append(3);
 
-        BrokerCounters counters = ask(BrokerCounters.NOTHING, LoneBroker.TOPIC);
+        BrokerCounters counters = ask(BrokerCounters.NO_STAMP, LoneBroker.TOPIC);
 
         assertThat(counters.partitions()).hasSize(1);
         Replica leader = counters.partitions().getFirst();
@@ -93,13 +93,13 @@ class BrokerCountersTest {
         assertThat(leader.highWatermark()).isEqualTo(5);
         assertThat(leader.followers()).extracting(Follower::id).containsExactly(LoneBroker.OTHER);
         assertThat(leader.followers()).extracting(Follower::lagRecords).containsExactly(3L);
-        assertThat(ask(BrokerCounters.NOTHING, "another").partitions()).isEmpty();
+        assertThat(ask(BrokerCounters.NO_STAMP, "another").partitions()).isEmpty();
     }
 
     @Test
     void aFollowerReportsNoFollowers() throws Exception {
         broker.elect(LoneBroker.OTHER);
-        Replica follower = ask(BrokerCounters.NOTHING, LoneBroker.TOPIC).partitions().getFirst();
+        Replica follower = ask(BrokerCounters.NO_STAMP, LoneBroker.TOPIC).partitions().getFirst();
         assertThat(follower.isLeader()).isFalse();
         assertThat(follower.followers()).isEmpty();
     }

@@ -67,11 +67,11 @@ class DeleteRecordsTest {
                         .setPartitions(List.of(partition));
         try (var handler =
                 new OneHandler(new DeleteRecordsHandler(broker.partitions(), () -> image))) {
-            var answer =
+            var response =
                     handler.ask(
                             new DeleteRecordsRequestData().setTopics(List.of(topic)),
                             DeleteRecordsResponseData.class);
-            return answer.topics().iterator().next().partitions().iterator().next();
+            return response.topics().iterator().next().partitions().iterator().next();
         }
     }
 }

@@ -60,15 +60,15 @@ class FetchSessionTest {
     @Test
     void anUpdatedPositionIsCheckedAndReportedAgain() {
         ask(ORDERS, TRADES);
-        position(ORDERS).isCounted = true;
-        position(TRADES).isCounted = true;
+        position(ORDERS).isReported = true;
+        position(TRADES).isReported = true;
         rest(ORDERS, TRADES);
 
         ask(ORDERS);
 
         assertThat(toLookAt()).containsExactly(ORDERS);
-        assertThat(position(ORDERS).isCounted).isFalse();
-        assertThat(position(TRADES).isCounted).isTrue();
+        assertThat(position(ORDERS).isReported).isFalse();
+        assertThat(position(TRADES).isReported).isTrue();
     }
 
     @Test
@@ -77,14 +77,14 @@ class FetchSessionTest {
         Position before = position(ORDERS);
         session.update(Map.of(ORDERS, new FetchPartition().setFetchOffset(40)), List.of());
         assertThat(position(ORDERS)).isSameAs(before);
-        assertThat(before.asked.fetchOffset()).isEqualTo(40);
+        assertThat(before.requested.fetchOffset()).isEqualTo(40);
     }
 
     @Test
     void aServedPartitionMovesToTheEndAndAnUnservedOneKeepsItsTurn() {
         ask(ORDERS, TRADES, BILLS);
-        position(ORDERS).tell(withRecords());
-        position(TRADES).tell(at(10, 0));
+        position(ORDERS).markSent(withRecords());
+        position(TRADES).markSent(at(10, 0));
         assertThat(toLookAt()).containsExactly(TRADES, BILLS, ORDERS);
     }
 
@@ -92,14 +92,14 @@ class FetchSessionTest {
     void onlyUnsentChangesCountAsUpdates() {
         ask(ORDERS);
         Position position = position(ORDERS);
-        assertThat(position.isNews(at(10, 0))).as("the first answer").isTrue();
-        position.tell(at(10, 0));
-        assertThat(position.isNews(at(10, 0))).as("the same again").isFalse();
-        assertThat(position.isNews(at(11, 0))).as("another high watermark").isTrue();
-        assertThat(position.isNews(at(10, 1))).as("another start").isTrue();
-        assertThat(position.isNews(withRecords())).as("records").isTrue();
+        assertThat(position.hasUpdate(at(10, 0))).as("the first answer").isTrue();
+        position.markSent(at(10, 0));
+        assertThat(position.hasUpdate(at(10, 0))).as("the same again").isFalse();
+        assertThat(position.hasUpdate(at(11, 0))).as("another high watermark").isTrue();
+        assertThat(position.hasUpdate(at(10, 1))).as("another start").isTrue();
+        assertThat(position.hasUpdate(withRecords())).as("records").isTrue();
         var cut = new EpochEndOffset().setEpoch(2).setEndOffset(5);
-        assertThat(position.isNews(at(10, 0).setDivergingEpoch(cut))).as("a cut").isTrue();
+        assertThat(position.hasUpdate(at(10, 0).setDivergingEpoch(cut))).as("a cut").isTrue();
     }
 
     @Test
@@ -109,17 +109,17 @@ class FetchSessionTest {
         PartitionData error =
                 PartitionRead.empty(new FetchPartition())
                         .setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
-        position.tell(error);
-        assertThat(position.isNews(error)).isTrue();
+        position.markSent(error);
+        assertThat(position.hasUpdate(error)).isTrue();
     }
 
     @Test
     void theResponseAfterAnErrorIsAnUpdateEvenIfItIsUnchanged() {
         ask(ORDERS);
         Position position = position(ORDERS);
-        position.tell(at(10, 0));
-        position.tell(at(10, 0).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
-        assertThat(position.isNews(at(10, 0))).isTrue();
+        position.markSent(at(10, 0));
+        position.markSent(at(10, 0).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
+        assertThat(position.hasUpdate(at(10, 0))).isTrue();
     }
 
     @Test
@@ -167,11 +167,11 @@ class FetchSessionTest {
         position(ORDERS).watch(broker.partition(), true);
         session.wakeWhenGrown(first);
         session.wakeWhenGrown(next);
-        session.wakeNoMore(first);
+        session.cancelWake(first);
         broker.append(1);
         assertThat(woken).hasValue(1);
 
-        session.wakeNoMore(next);
+        session.cancelWake(next);
         position(ORDERS).watch(broker.partition(), true);
         broker.append(1);
         assertThat(woken).hasValue(1);
@@ -225,16 +225,16 @@ class FetchSessionTest {
     }
 
     private void ask(Key... keys) {
-        var asked = new LinkedHashMap<Key, FetchPartition>();
+        var requested = new LinkedHashMap<Key, FetchPartition>();
         for (Key key : keys) {
-            asked.put(key, new FetchPartition().setPartition(key.partition()));
+            requested.put(key, new FetchPartition().setPartition(key.partition()));
         }
-        session.update(asked, List.of());
+        session.update(requested, List.of());
     }
 
     private void rest(Key... keys) {
         for (Key key : keys) {
-            session.rest(position(key));
+            session.markIdle(position(key));
         }
     }
 
@@ -243,7 +243,7 @@ class FetchSessionTest {
     }
 
     private List<Key> toLookAt() {
-        return session.toLookAt().stream().map(each -> each.key).toList();
+        return session.toCheck().stream().map(each -> each.key).toList();
     }
 
     private List<Key> grown() {

@@ -41,7 +41,7 @@ class FetchSessionsTest {
         FetchSession consumer = create(three);
 
         assertThat(create(three)).isNull();
-        assertThat(sessions.begin(0, INITIAL, asked(three), List.of(), true, false).session())
+        assertThat(sessions.begin(0, INITIAL, requested(three), List.of(), true, false).session())
                 .isNotNull();
         assertThat(sessions.begin(consumer.id(), 1, Map.of(), List.of(), false, false).error())
                 .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
@@ -75,18 +75,18 @@ class FetchSessionsTest {
     void aSessionThatOutgrowsTheMemoryIsClosedAndAnAbandonedOneExpires() {
         FetchSession growing = create(ORDERS);
         create(ORDERS, TRADES);
-        var more = asked(TRADES, new Key("orders", null, 1));
+        var more = requested(TRADES, new Key("orders", null, 1));
 
         assertThat(sessions.begin(growing.id(), 1, more, List.of(), false, false).error())
                 .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
         clock.nowMs += 120_000;
-        sessions.begin(0, FINAL, asked(ORDERS), List.of(), false, false);
+        sessions.begin(0, FINAL, requested(ORDERS), List.of(), false, false);
         assertThat(memory.takenBytes()).isZero();
     }
 
     @Test
     void aFetchWithTheFinalEpochUsesNoSession() {
-        Lookup lookup = sessions.begin(0, FINAL, asked(ORDERS), List.of(), false, false);
+        Lookup lookup = sessions.begin(0, FINAL, requested(ORDERS), List.of(), false, false);
         assertThat(lookup.session()).isNull();
         assertThat(lookup.incremental()).isFalse();
         assertThat(lookup.error()).isEqualTo(Errors.NONE);
@@ -119,7 +119,7 @@ class FetchSessionsTest {
     @Test
     void partitionsAreAddedAndRemovedWithinASession() {
         FetchSession session = create(ORDERS);
-        sessions.begin(session.id(), 1, asked(TRADES), List.of(ORDERS), false, false);
+        sessions.begin(session.id(), 1, requested(TRADES), List.of(ORDERS), false, false);
         assertThat(session.positions()).containsOnlyKeys(TRADES);
     }
 
@@ -135,7 +135,7 @@ class FetchSessionsTest {
     void whenTheCacheIsFullAFetchIsServedWithoutASession() {
         create(ORDERS);
         create(ORDERS);
-        Lookup third = sessions.begin(0, INITIAL, asked(ORDERS), List.of(), false, false);
+        Lookup third = sessions.begin(0, INITIAL, requested(ORDERS), List.of(), false, false);
         assertThat(third.error()).isEqualTo(Errors.NONE);
         assertThat(third.session()).isNull();
     }
@@ -152,15 +152,15 @@ class FetchSessionsTest {
     }
 
     private FetchSession create(Key... keys) {
-        return sessions.begin(0, INITIAL, asked(keys), List.of(), false, false).session();
+        return sessions.begin(0, INITIAL, requested(keys), List.of(), false, false).session();
     }
 
-    private static Map<Key, FetchPartition> asked(Key... keys) {
-        var asked = new java.util.LinkedHashMap<Key, FetchPartition>();
+    private static Map<Key, FetchPartition> requested(Key... keys) {
+        var requested = new java.util.LinkedHashMap<Key, FetchPartition>();
         for (Key key : keys) {
-            asked.put(key, new FetchPartition().setPartition(key.partition()));
+            requested.put(key, new FetchPartition().setPartition(key.partition()));
         }
-        return asked;
+        return requested;
     }
 
     private static final class TestClock implements Clock {

@@ -2,8 +2,8 @@ package io.taffrail.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.broker.link.LeaderSource.FetchTarget;
 import io.taffrail.broker.link.LeaderSource.Round;
-import io.taffrail.broker.link.LeaderSource.Wanted;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.ReplicaPosition;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ class FollowerSessionTest {
     void theFirstRequestListsAllPartitionsAndTheNextOnlyChanges() {
         var all = Map.of(FIRST, at(10), SECOND, at(20));
         assertThat(said(new Round(all, Set.of(), all))).containsOnly("0@10", "1@20");
-        answer(7);
+        respond(7);
         var after = Map.of(FIRST, at(11), SECOND, at(20));
         assertThat(said(new Round(Map.of(FIRST, at(11)), Set.of(), after))).containsOnly("0@11");
     }
@@ -37,7 +37,7 @@ class FollowerSessionTest {
     void anUnchangedPositionIsNotResent() {
         var all = Map.of(FIRST, at(10));
         said(new Round(all, Set.of(), all));
-        answer(7);
+        respond(7);
         assertThat(said(new Round(all, Set.of(), all))).isEmpty();
     }
 
@@ -45,10 +45,10 @@ class FollowerSessionTest {
     void aPausedPartitionIsForgottenAndResentWhenItResumes() {
         var all = Map.of(FIRST, at(10), SECOND, at(20));
         said(new Round(all, Set.of(), all));
-        answer(7);
+        respond(7);
         var request = request(new Round(Map.of(), Set.of(SECOND), Map.of(FIRST, at(10))));
         assertThat(request.forgottenTopicsData().getFirst().partitions()).containsExactly(1);
-        answer(7);
+        respond(7);
         assertThat(said(new Round(Map.of(SECOND, at(20)), Set.of(), all))).containsOnly("1@20");
     }
 
@@ -56,8 +56,8 @@ class FollowerSessionTest {
     void afterALostResponseAllPartitionsAreResentWithTheSameSessionId() {
         var all = Map.of(FIRST, at(10), SECOND, at(20));
         said(new Round(all, Set.of(), all));
-        answer(7);
-        session.startOver();
+        respond(7);
+        session.reset();
         var request = request(new Round(Map.of(), Set.of(), all));
         assertThat(request.sessionId()).isEqualTo(7);
         assertThat(request.sessionEpoch()).isZero();
@@ -68,7 +68,7 @@ class FollowerSessionTest {
     void aSessionThatTheLeaderHasDroppedIsRecreated() {
         var all = Map.of(FIRST, at(10));
         said(new Round(all, Set.of(), all));
-        answer(7);
+        respond(7);
         boolean holds =
                 session.accept(
                         new FetchResponseData()
@@ -79,7 +79,7 @@ class FollowerSessionTest {
         assertThat(words(request)).containsOnly("0@10");
     }
 
-    private void answer(int sessionId) {
+    private void respond(int sessionId) {
         assertThat(session.accept(new FetchResponseData().setSessionId(sessionId))).isTrue();
     }
 
@@ -103,7 +103,7 @@ class FollowerSessionTest {
         return words;
     }
 
-    private static Wanted at(long offset) {
-        return new Wanted(3, new ReplicaPosition(offset, 3, 0));
+    private static FetchTarget at(long offset) {
+        return new FetchTarget(3, new ReplicaPosition(offset, 3, 0));
     }
 }

@@ -28,7 +28,7 @@ class GrowthWatchTest {
 
     @Test
     void aWatchFiresOnlyForTheNextGrowth() {
-        watch.keepAt(place());
+        watch.register(place());
         assertThat(told).as("before it grows").hasValue(0);
         broker.append(1);
         broker.append(1);
@@ -37,28 +37,28 @@ class GrowthWatchTest {
 
     @Test
     void aWatchCanBeRegisteredAgainAfterItFired() {
-        watch.keepAt(place());
+        watch.register(place());
         broker.append(1);
-        watch.keepAt(place());
+        watch.register(place());
         broker.append(1);
         assertThat(told).hasValue(2);
     }
 
     @Test
     void aRegisteredWatchIsNotRegisteredTwice() {
-        watch.keepAt(place());
-        watch.keepAt(place());
+        watch.register(place());
+        watch.register(place());
         broker.append(1);
         assertThat(told).hasValue(1);
     }
 
     @Test
     void anUnregisteredWatchDoesNotFireAndCanBeRegisteredAgain() {
-        watch.keepAt(place());
-        watch.leave();
+        watch.register(place());
+        watch.unregister();
         broker.append(1);
         assertThat(told).as("after it left").hasValue(0);
-        watch.keepAt(place());
+        watch.register(place());
         broker.append(1);
         assertThat(told).as("after it came back").hasValue(1);
     }
@@ -66,10 +66,10 @@ class GrowthWatchTest {
     @Test
     void unregisteringRemovesOnlyThatWatch() {
         var bystander = new GrowthWatch(told::incrementAndGet);
-        bystander.keepAt(place());
-        watch.keepAt(place());
-        watch.leave();
-        watch.leave();
+        bystander.register(place());
+        watch.register(place());
+        watch.unregister();
+        watch.unregister();
         broker.append(1);
         assertThat(told).hasValue(1);
     }
@@ -81,10 +81,10 @@ class GrowthWatchTest {
         moving.set(
                 new GrowthWatch(() -> {
                     if (told.incrementAndGet() == 1) {
-                        moving.get().keepAt(elsewhere.partition().pendingReplicaFetches());
+                        moving.get().register(elsewhere.partition().pendingReplicaFetches());
                     }
                 }));
-        moving.get().keepAt(place());
+        moving.get().register(place());
         broker.append(1);
         assertThat(told).hasValue(1);
         elsewhere.append(1);

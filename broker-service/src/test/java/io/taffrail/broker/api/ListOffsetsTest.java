@@ -59,11 +59,11 @@ class ListOffsetsTest {
     private static Errors ask(OneHandler handler, String name, short version) throws Exception {
         var partition = new ListOffsetsPartition().setPartitionIndex(0).setTimestamp(LATEST);
         var topic = new ListOffsetsTopic().setName(name).setPartitions(List.of(partition));
-        var answer =
+        var response =
                 handler.askExactly(
                         new ListOffsetsRequestData().setTopics(List.of(topic)),
                         version,
                         ListOffsetsResponseData.class);
-        return Errors.forCode(answer.topics().getFirst().partitions().getFirst().errorCode());
+        return Errors.forCode(response.topics().getFirst().partitions().getFirst().errorCode());
     }
 }

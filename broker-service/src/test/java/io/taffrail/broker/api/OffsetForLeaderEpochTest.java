@@ -71,30 +71,30 @@ class OffsetForLeaderEpochTest {
     @Test
     void aRequestWithAnotherLeaderEpochIsRejected() throws Exception {
         assertThat(ask(2, 1)).as("this very leader").isEqualTo(ended(1, 8));
-        assertThat(ask(1, 1)).isEqualTo(refused(Errors.FENCED_LEADER_EPOCH));
-        assertThat(ask(3, 1)).isEqualTo(refused(Errors.UNKNOWN_LEADER_EPOCH));
+        assertThat(ask(1, 1)).isEqualTo(rejected(Errors.FENCED_LEADER_EPOCH));
+        assertThat(ask(3, 1)).isEqualTo(rejected(Errors.UNKNOWN_LEADER_EPOCH));
     }
 
     @Test
     void aFormerLeaderRejectsTheRequest() throws Exception {
         broker.elect(LoneBroker.OTHER);
-        assertThat(ask(ANY, 1)).isEqualTo(refused(Errors.NOT_LEADER_OR_FOLLOWER));
-        assertThat(ask(3, 1)).isEqualTo(refused(Errors.NOT_LEADER_OR_FOLLOWER));
+        assertThat(ask(ANY, 1)).isEqualTo(rejected(Errors.NOT_LEADER_OR_FOLLOWER));
+        assertThat(ask(3, 1)).isEqualTo(rejected(Errors.NOT_LEADER_OR_FOLLOWER));
     }
 
     @Test
     void anIsolatedLeaderRejectsConsumers() throws Exception {
         broker.beSilentFor(2_000);
-        assertThat(ask(ANY, 1)).isEqualTo(refused(Errors.NOT_LEADER_OR_FOLLOWER));
-        assertThat(ask(1, 1)).as("older still").isEqualTo(refused(Errors.FENCED_LEADER_EPOCH));
+        assertThat(ask(ANY, 1)).isEqualTo(rejected(Errors.NOT_LEADER_OR_FOLLOWER));
+        assertThat(ask(1, 1)).as("older still").isEqualTo(rejected(Errors.FENCED_LEADER_EPOCH));
 
-        broker.controllerAnswers();
+        broker.controllerResponses();
         broker.beSilentFor(100);
         assertThat(ask(ANY, 1)).isEqualTo(ended(1, 8));
     }
 
     private EpochEndOffset ask(int knownLeaderEpoch, int epoch) throws Exception {
-        var asked =
+        var requested =
                 new OffsetForLeaderPartition()
                         .setPartition(0)
                         .setCurrentLeaderEpoch(knownLeaderEpoch)
@@ -103,7 +103,7 @@ class OffsetForLeaderEpochTest {
         topics.add(
                 new OffsetForLeaderTopic()
                         .setTopic(LoneBroker.TOPIC)
-                        .setPartitions(List.of(asked)));
+                        .setPartitions(List.of(requested)));
         return handler.ask(
                         new OffsetForLeaderEpochRequestData().setTopics(topics),
                         OffsetForLeaderEpochResponseData.class)
@@ -117,7 +117,7 @@ class OffsetForLeaderEpochTest {
         return new EpochEndOffset().setLeaderEpoch(epoch).setEndOffset(endOffset);
     }
 
-    private static EpochEndOffset refused(Errors error) {
+    private static EpochEndOffset rejected(Errors error) {
         return ended(UNDEFINED, UNDEFINED).setErrorCode(error.code());
     }
 }

@@ -65,21 +65,21 @@ final class OneHandler implements AutoCloseable {
         return client;
     }
 
-    <T extends ApiMessage> T ask(ApiMessage request, Class<T> answer) throws Exception {
-        return send(request, answer).get(10, TimeUnit.SECONDS);
+    <T extends ApiMessage> T ask(ApiMessage request, Class<T> response) throws Exception {
+        return send(request, response).get(10, TimeUnit.SECONDS);
     }
 
     /** Sends the request in exactly that version. */
-    <T extends ApiMessage> T askExactly(ApiMessage request, short version, Class<T> answer)
+    <T extends ApiMessage> T askExactly(ApiMessage request, short version, Class<T> response)
             throws Exception {
         var at = new NodeAddress("127.0.0.1", server.port());
-        return client.sendExactly(at, 0, request, version, 10_000, answer)
+        return client.sendExactly(at, 0, request, version, 10_000, response)
                 .get(10, TimeUnit.SECONDS);
     }
 
     /** For a request whose response may be delayed. */
-    <T extends ApiMessage> CompletableFuture<T> send(ApiMessage request, Class<T> answer) {
-        return client.send(new NodeAddress("127.0.0.1", server.port()), request, answer);
+    <T extends ApiMessage> CompletableFuture<T> send(ApiMessage request, Class<T> response) {
+        return client.send(new NodeAddress("127.0.0.1", server.port()), request, response);
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.taffrail.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.partition.LoneBroker;
-import io.taffrail.protocol.wire.PartitionStanding;
-import io.taffrail.protocol.wire.PartitionStanding.Follower;
-import io.taffrail.protocol.wire.PartitionStandingRequest;
-import io.taffrail.protocol.wire.PartitionStandingResponse;
+import io.taffrail.protocol.wire.PartitionStatus;
+import io.taffrail.protocol.wire.PartitionStatus.Follower;
+import io.taffrail.protocol.wire.PartitionStatusRequest;
+import io.taffrail.protocol.wire.PartitionStatusResponse;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,7 +26,7 @@ class PartitionStandingTest {
     @BeforeEach
     void start() throws Exception {
         broker = new LoneBroker(root);
-        handler = new OneHandler(new PartitionStandingHandler(broker.partitions()));
+        handler = new OneHandler(new PartitionStatusHandler(broker.partitions()));
     }
 
     @AfterEach
@@ -40,19 +40,19 @@ class PartitionStandingTest {
         broker.otherHasAll();
         broker.append(3);
 
-        PartitionStanding standing = ask(LoneBroker.TOPIC, 0).standing();
+        PartitionStatus standing = ask(LoneBroker.TOPIC, 0).status();
 
         int epoch = broker.leaderEpoch();
         var other = new Follower(LoneBroker.OTHER, 5);
-        assertThat(standing).isEqualTo(new PartitionStanding(epoch, 8, 8, 5, List.of(other)));
+        assertThat(standing).isEqualTo(new PartitionStatus(epoch, 8, 8, 5, List.of(other)));
         broker.otherHasAll();
-        assertThat(ask(LoneBroker.TOPIC, 0).standing().highWatermark()).isEqualTo(8);
+        assertThat(ask(LoneBroker.TOPIC, 0).status().highWatermark()).isEqualTo(8);
     }
 
     @Test
     void aFollowerThatHasNotFetchedHasNoOffset() throws Exception {
         broker.append(5);
-        assertThat(ask(LoneBroker.TOPIC, 0).standing().followers())
+        assertThat(ask(LoneBroker.TOPIC, 0).status().followers())
                 .containsExactly(new Follower(LoneBroker.OTHER, -1));
     }
 
@@ -65,8 +65,8 @@ class PartitionStandingTest {
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
     }
 
-    private PartitionStandingResponse ask(String topic, int partition) throws Exception {
+    private PartitionStatusResponse ask(String topic, int partition) throws Exception {
         return handler.ask(
-                new PartitionStandingRequest(topic, partition), PartitionStandingResponse.class);
+                new PartitionStatusRequest(topic, partition), PartitionStatusResponse.class);
     }
 }

@@ -3,12 +3,12 @@ package io.taffrail.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.partition.LoneBroker;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class TransactionalProduceTest {
     @TempDir Path root;
 
     private final List<Claim> claims = new ArrayList<>();
-    private Optional<Rejected> word = Optional.empty();
+    private Optional<Rejection> word = Optional.empty();
     private LoneBroker broker;
     private OneHandler producing;
     private OneHandler marking;
@@ -53,20 +53,21 @@ class TransactionalProduceTest {
     void start() throws Exception {
         broker = new LoneBroker(root);
         broker.leadAlone();
-        var refusals = new RecentRefusals(Clock.system());
+        var rejections = new RecentRejections(Clock.system());
         producing =
                 new OneHandler(
                         new ProduceHandler(
                                 broker.partitions(),
                                 () -> MetadataImage.EMPTY,
-                                refusals,
+                                rejections,
                                 new ProducedTransactions(claim -> {
                                     claims.add(claim);
                                     return CompletableFuture.completedFuture(word);
                                 })));
         marking =
                 new OneHandler(
-                        new WriteTxnMarkersHandler(broker.partitions(), Clock.system(), refusals));
+                        new WriteTxnMarkersHandler(
+                                broker.partitions(), Clock.system(), rejections));
     }
 
     @AfterEach
@@ -86,10 +87,10 @@ class TransactionalProduceTest {
 
     @Test
     void aClientGetsAnErrorThatItsVersionKnows() throws Exception {
-        word = Optional.of(new Rejected(ErrorCode.TRANSACTION_ABORTABLE, "it is not in it"));
+        word = Optional.of(new Rejection(ErrorCode.TRANSACTION_ABORTABLE, "it is not in it"));
         assertThat(produce(10, "pay", 0)).isEqualTo(Errors.INVALID_TXN_STATE);
         assertThat(produce(11, "pay", 0)).isEqualTo(Errors.TRANSACTION_ABORTABLE);
-        word = Optional.of(new Rejected(ErrorCode.PRODUCER_FENCED, "another has taken over"));
+        word = Optional.of(new Rejection(ErrorCode.PRODUCER_FENCED, "another has taken over"));
         assertThat(produce(13, "pay", 0)).isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(claims.getLast().mayAdd()).isTrue();
     }
@@ -128,7 +129,7 @@ class TransactionalProduceTest {
                                                                 writer.build()))));
         topics.add(
                 version >= 13
-                        ? topic.setTopicId(Ids.wire(broker.partition().id().topicId()))
+                        ? topic.setTopicId(WireIds.wire(broker.partition().id().topicId()))
                         : topic.setName(LoneBroker.TOPIC));
         var request =
                 new ProduceRequestData()
@@ -136,9 +137,9 @@ class TransactionalProduceTest {
                         .setAcks((short) -1)
                         .setTimeoutMs(5_000)
                         .setTopicData(topics);
-        var answer = producing.askExactly(request, (short) version, ProduceResponseData.class);
+        var response = producing.askExactly(request, (short) version, ProduceResponseData.class);
         PartitionProduceResponse partition =
-                answer.responses().iterator().next().partitionResponses().getFirst();
+                response.responses().iterator().next().partitionResponses().getFirst();
         return Errors.forCode(partition.errorCode());
     }
 
@@ -155,12 +156,12 @@ class TransactionalProduceTest {
                                         new WritableTxnMarkerTopic()
                                                 .setName(topic)
                                                 .setPartitionIndexes(List.of(0))));
-        var answer =
+        var response =
                 marking.ask(
                         new WriteTxnMarkersRequestData().setMarkers(List.of(marker)),
                         WriteTxnMarkersResponseData.class);
         return Errors.forCode(
-                answer.markers()
+                response.markers()
                         .getFirst()
                         .topics()
                         .getFirst()

@@ -26,26 +26,26 @@ class AcknowledgementTest {
     private final List<Runnable> syncs = new ArrayList<>();
 
     /** The high watermark at the time of each response. */
-    private final List<Long> answeredAt = new ArrayList<>();
+    private final List<Long> respondedAt = new ArrayList<>();
 
     @Test
     void withOneReplicaAcknowledgedRecordsAreReadable() throws IOException {
         Partition partition = partition(LogConfig.DEFAULT, 1);
         append(partition, Acks.LEADER);
         append(partition, Acks.LEADER);
-        assertThat(answeredAt).as("it is not on the disk yet").isEmpty();
+        assertThat(respondedAt).as("it is not on the disk yet").isEmpty();
         sync();
-        assertThat(answeredAt).containsExactly(1L);
+        assertThat(respondedAt).containsExactly(1L);
         sync();
-        assertThat(answeredAt).containsExactly(1L, 2L);
+        assertThat(respondedAt).containsExactly(1L, 2L);
     }
 
     @Test
     void withOneReplicaAndNoSyncsRecordsAreAcknowledgedAndReadableImmediately() throws IOException {
         Partition partition =
-                partition(LogConfig.DEFAULT.change().flushMessages(Long.MAX_VALUE).done(), 1);
+                partition(LogConfig.DEFAULT.toBuilder().flushMessages(Long.MAX_VALUE).build(), 1);
         append(partition, Acks.LEADER);
-        assertThat(answeredAt).containsExactly(1L);
+        assertThat(respondedAt).containsExactly(1L);
     }
 
     @Test
@@ -54,13 +54,13 @@ class AcknowledgementTest {
         append(partition, Acks.LEADER);
         append(partition, Acks.ALL);
         sync();
-        assertThat(answeredAt).as("nothing is replicated").containsExactly(0L);
+        assertThat(respondedAt).as("nothing is replicated").containsExactly(0L);
     }
 
     @Test
     void withAcksZeroTheProducerIsNotDelayed() throws IOException {
         append(partition(LogConfig.DEFAULT, 1), Acks.NONE);
-        assertThat(answeredAt).containsExactly(0L);
+        assertThat(respondedAt).containsExactly(0L);
     }
 
     private void sync() {
@@ -76,7 +76,7 @@ class AcknowledgementTest {
                         acks,
                         Long.MAX_VALUE,
                         () -> {},
-                        answer -> answeredAt.add(highWatermark(partition))));
+                        response -> respondedAt.add(highWatermark(partition))));
     }
 
     private static long highWatermark(Partition partition) {

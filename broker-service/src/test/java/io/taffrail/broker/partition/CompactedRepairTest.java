@@ -97,7 +97,8 @@ class CompactedRepairTest {
         Files.write(file, bytes);
         PartitionLog log = open(1);
         var published = new PublishedView();
-        published.publish(log.view(), new Role.Follower(2, 0), log.view().endOffset(), false);
+        published.publish(
+                log.view(), new ReplicaRole.Follower(2, 0), log.view().endOffset(), false);
         var ports = QuietPorts.of(1, new SyncedAtOnce(root.resolve("unused"), 1), this::respond);
         var image = PartitionImage.created(0, List.of(1, 2, 3), List.of(1, 2, 3));
         var repair =

@@ -6,7 +6,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class CutOffLeaderTest {
     @BeforeEach
     void cutOffTheControllers() throws IOException {
         broker = new LoneBroker(root);
-        broker.controllerAnswers();
+        broker.controllerResponses();
     }
 
     @Test
@@ -62,9 +62,9 @@ class CutOffLeaderTest {
 
         assertThat(woken).containsExactly("consumer");
         PartitionView view = broker.partition().view();
-        assertThat(view.isCutOff()).isTrue();
+        assertThat(view.isIsolated()).isTrue();
         var read = new ReplicaRead(LoneBroker.OTHER, 1, broker.leaderEpoch(), -1, 0, 0);
-        assertThat(read.look(view, true)).isInstanceOf(ReplicaRead.Agrees.class);
+        assertThat(read.validate(view, true)).isInstanceOf(ReplicaRead.Agrees.class);
     }
 
     @Test
@@ -73,9 +73,9 @@ class CutOffLeaderTest {
             broker.beSilentFor(900);
             broker.partitions().fetchedBy(LoneBroker.OTHER);
         }
-        List<AppendResult> answer = append(Acks.ALL);
+        List<AppendResult> response = append(Acks.ALL);
         broker.otherHasAll();
-        assertIsTaken(answer);
+        assertIsTaken(response);
     }
 
     @Test
@@ -83,16 +83,16 @@ class CutOffLeaderTest {
         broker.beSilentFor(2_000);
         broker.partitions().fetchedBy(LoneBroker.OTHER);
         broker.otherHasAll();
-        assertThat(broker.partition().view().isCutOff()).isFalse();
+        assertThat(broker.partition().view().isIsolated()).isFalse();
         assertIsTaken(append(Acks.LEADER));
     }
 
     @Test
     void itServesAgainOnceAControllerResponds() {
         broker.beSilentFor(10_000);
-        broker.controllerAnswers();
+        broker.controllerResponses();
         broker.beSilentFor(100);
-        assertThat(broker.partition().view().isCutOff()).isFalse();
+        assertThat(broker.partition().view().isIsolated()).isFalse();
         assertIsTaken(append(Acks.LEADER));
     }
 
@@ -102,19 +102,19 @@ class CutOffLeaderTest {
         broker.partitions().checkDoubts();
         broker.beSilentFor(100);
         broker.partitions().checkDoubts();
-        assertThat(broker.partition().view().isCutOff()).isFalse();
+        assertThat(broker.partition().view().isIsolated()).isFalse();
     }
 
     @Test
     void aFormerLeaderIsAFollowerAndNotIsolated() {
         broker.beSilentFor(2_000);
         broker.elect(LoneBroker.OTHER);
-        assertThat(broker.partition().view().isCutOff()).isFalse();
+        assertThat(broker.partition().view().isIsolated()).isFalse();
         assertThat(broker.partition().view().isLeader()).isFalse();
     }
 
     private List<AppendResult> append(Acks acks) {
-        var answers = new ArrayList<AppendResult>();
+        var responses = new ArrayList<AppendResult>();
         broker.partition()
                 .append(
                         new PendingAppend(
@@ -122,18 +122,18 @@ class CutOffLeaderTest {
                                 acks,
                                 Long.MAX_VALUE,
                                 () -> {},
-                                answers::add));
-        return answers;
+                                responses::add));
+        return responses;
     }
 
-    private static void assertIsTaken(List<AppendResult> answers) {
-        assertThat(answers).singleElement().isInstanceOf(Appended.class);
+    private static void assertIsTaken(List<AppendResult> responses) {
+        assertThat(responses).singleElement().isInstanceOf(Appended.class);
     }
 
-    private static void assertIsSentAway(List<AppendResult> answers) {
-        assertThat(answers)
+    private static void assertIsSentAway(List<AppendResult> responses) {
+        assertThat(responses)
                 .singleElement()
-                .extracting(answer -> ((Refused) answer).rejected().reason())
+                .extracting(response -> ((Rejected) response).rejected().reason())
                 .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 }

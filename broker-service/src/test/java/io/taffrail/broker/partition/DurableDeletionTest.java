@@ -57,7 +57,7 @@ class DurableDeletionTest {
     void anEmptyLogKeepsItsStartWhenItLosesItsLastEpoch() throws IOException {
         var unused = broker.partition().deleteRecordsBefore(18);
         broker.elect(LoneBroker.OTHER);
-        var diverges = new LeaderAnswer.Diverges(new EpochEnd(0, 18));
+        var diverges = new LeaderResponse.Diverges(new EpochEnd(0, 18));
         broker.partition().replicate(broker.leaderEpoch(), diverges).join();
         assertThat(broker.partition().view().log().leaderEpochs().size()).isZero();
 
@@ -90,7 +90,7 @@ class DurableDeletionTest {
     }
 
     private static ErrorCode reason(CompletableFuture<RecordsDeleted> deleted) {
-        return ((RecordsDeleted.Not) deleted.resultNow()).rejected().reason();
+        return ((RecordsDeleted.Failed) deleted.resultNow()).rejected().reason();
     }
 
     /** Opens a copy of the files, in which no checkpoint of the directory was written. */

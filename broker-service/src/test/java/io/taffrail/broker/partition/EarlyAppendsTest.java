@@ -6,7 +6,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class EarlyAppendsTest {
     @TempDir Path root;
 
     private final ArrayDeque<CompletableFuture<Boolean>> questions = new ArrayDeque<>();
-    private final List<AppendResult> answers = new ArrayList<>();
+    private final List<AppendResult> responses = new ArrayList<>();
     private final List<String> released = new ArrayList<>();
     private LoneBroker broker;
 
@@ -37,12 +37,12 @@ class EarlyAppendsTest {
     @Test
     void anAppendThatArrivesBeforeTheMetadataIsAcceptedAfterTheRefresh() {
         append();
-        assertThat(answers).isEmpty();
+        assertThat(responses).isEmpty();
 
         broker.elect(LoneBroker.ID);
         questions.remove().complete(true);
 
-        assertThat(answers).containsExactly(appendedAt(0));
+        assertThat(responses).containsExactly(appendedAt(0));
     }
 
     @Test
@@ -50,13 +50,13 @@ class EarlyAppendsTest {
         append();
         broker.elect(LoneBroker.ID);
         append();
-        assertThat(answers).isEmpty();
+        assertThat(responses).isEmpty();
 
         questions.remove().complete(true);
 
-        assertThat(answers).containsExactly(appendedAt(0), appendedAt(1));
+        assertThat(responses).containsExactly(appendedAt(0), appendedAt(1));
         append();
-        assertThat(answers).as("no append waits any more").endsWith(appendedAt(2));
+        assertThat(responses).as("no append waits any more").endsWith(appendedAt(2));
         assertThat(questions).as("asked once for all").isEmpty();
     }
 
@@ -68,7 +68,7 @@ class EarlyAppendsTest {
 
         questions.remove().complete(true);
 
-        assertAllRefused(2);
+        assertAllRejected(2);
     }
 
     @Test
@@ -77,16 +77,16 @@ class EarlyAppendsTest {
 
         broker.fireTimers();
 
-        assertAllRefused(1);
+        assertAllRejected(1);
         questions.remove().complete(false);
-        assertAllRefused(1);
+        assertAllRejected(1);
     }
 
-    private void assertAllRefused(int count) {
-        assertThat(answers)
+    private void assertAllRejected(int count) {
+        assertThat(responses)
                 .hasSize(count)
-                .allSatisfy(answer ->
-                        assertThat(((Refused) answer).rejected().reason())
+                .allSatisfy(response ->
+                        assertThat(((Rejected) response).rejected().reason())
                                 .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         assertThat(released).as("the bytes of each are given back").hasSize(count);
     }
@@ -99,7 +99,7 @@ class EarlyAppendsTest {
                                 Acks.LEADER,
                                 Long.MAX_VALUE,
                                 () -> released.add("bytes"),
-                                answers::add));
+                                responses::add));
     }
 
     private static AppendResult appendedAt(long offset) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.ReplicaPosition;
 import io.taffrail.broker.storage.log.PartitionLog;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -59,7 +59,7 @@ class FollowerAppendsTest {
         take(records(0, 3, 1));
         following.end();
         var told = new CompletableFuture<FollowResult>();
-        following.tell(log, told);
+        following.reportPosition(log, told);
         assertThat(told).as("three records are in the log, and none is synced").isNotDone();
         store.runHeld();
         assertThat(told).isCompletedWithValue(new FollowResult.UpTo(at(3, 1)));
@@ -70,7 +70,7 @@ class FollowerAppendsTest {
         take(records(0, 3, 1));
         store.runHeld();
         var told = new CompletableFuture<FollowResult>();
-        following.tell(log, told);
+        following.reportPosition(log, told);
         assertThat(told).isCompletedWithValue(new FollowResult.UpTo(at(3, 1)));
     }
 
@@ -78,7 +78,7 @@ class FollowerAppendsTest {
     void aPositionAfterATruncationAlsoWaitsForTheDisk() {
         take(records(0, 2, 1));
         take(records(2, 1, 1));
-        var told = take(new LeaderAnswer.Diverges(new EpochEnd(1, 2)));
+        var told = take(new LeaderResponse.Diverges(new EpochEnd(1, 2)));
         assertThat(told).as("two records are left, and none is synced").isNotDone();
         store.runHeld();
         assertThat(told).isCompletedWithValue(new FollowResult.UpTo(at(2, 1)));
@@ -90,8 +90,8 @@ class FollowerAppendsTest {
         following.end();
         var told =
                 take(
-                        new LeaderAnswer.Refused(
-                                new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, "not yet")));
+                        new LeaderResponse.Rejected(
+                                new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, "not yet")));
         assertThat(told).isNotDone();
         store.runHeld();
         assertThat(told).isCompletedWithValue(new FollowResult.TryLater(at(3, 1), "not yet"));
@@ -101,7 +101,7 @@ class FollowerAppendsTest {
     void aNewLogStartOffsetIsReportedOnlyWhenItIsOnTheDisk() {
         take(records(0, 6, 1));
         store.runHeld();
-        var told = take(new LeaderAnswer.Records(ByteBuffer.allocate(0), 6, 4));
+        var told = take(new LeaderResponse.Records(ByteBuffer.allocate(0), 6, 4));
         assertThat(told).isNotDone();
         store.runHeld();
         assertThat(told).isCompletedWithValue(new FollowResult.UpTo(new ReplicaPosition(6, 1, 4)));
@@ -112,17 +112,17 @@ class FollowerAppendsTest {
         take(records(0, 5, 1));
         take(records(5, 5, 1));
         store.runHeld();
-        take(new LeaderAnswer.Records(ByteBuffer.allocate(0), 10, 8));
+        take(new LeaderResponse.Records(ByteBuffer.allocate(0), 10, 8));
         store.runHeld();
 
-        take(new LeaderAnswer.Diverges(new EpochEnd(1, 5)));
+        take(new LeaderResponse.Diverges(new EpochEnd(1, 5)));
 
         assertThat(disputedOffset).as("the leader may have reused offsets 5 to 7").isEqualTo(5);
     }
 
-    private CompletableFuture<FollowResult> take(LeaderAnswer answer) {
+    private CompletableFuture<FollowResult> take(LeaderResponse response) {
         var told = new CompletableFuture<FollowResult>();
-        following.take(log, answer, told);
+        following.apply(log, response, told);
         return told;
     }
 
@@ -130,8 +130,8 @@ class FollowerAppendsTest {
         return new ReplicaPosition(offset, epoch, 0);
     }
 
-    private static LeaderAnswer records(long firstOffset, int count, int leaderEpoch) {
+    private static LeaderResponse records(long firstOffset, int count, int leaderEpoch) {
         ByteBuffer batch = TestLog.batch(firstOffset, count, leaderEpoch);
-        return new LeaderAnswer.Records(batch, 0, 0);
+        return new LeaderResponse.Records(batch, 0, 0);
     }
 }

@@ -6,8 +6,8 @@ import io.taffrail.broker.link.FetchersByLoop;
 import io.taffrail.broker.link.LeaderSource;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -34,7 +34,7 @@ class FollowingAnewTest {
 
     private final HandLoop loop = new HandLoop();
     private final List<LeaderSource.Round> rounds = new ArrayList<>();
-    private final List<CompletableFuture<Map<PartitionId, LeaderAnswer>>> answers =
+    private final List<CompletableFuture<Map<PartitionId, LeaderResponse>>> responses =
             new ArrayList<>();
     private final FetchersByLoop fetchers =
             new FetchersByLoop(
@@ -51,22 +51,22 @@ class FollowingAnewTest {
         Partition shard = partition(store, "shard", image);
         other.begin();
         shard.begin();
-        answers.getLast().complete(Map.of());
+        responses.getLast().complete(Map.of());
         int before = rounds.size();
 
         shard.become(image.withCoordinator(1000), LogConfig.DEFAULT, 1);
-        var fenced = new Rejected(ErrorCode.FENCED_LEADER_EPOCH, "the current epoch is 1");
-        answers.getLast().complete(Map.of(shard.id(), new LeaderAnswer.Refused(fenced)));
+        var fenced = new Rejection(ErrorCode.FENCED_LEADER_EPOCH, "the current epoch is 1");
+        responses.getLast().complete(Map.of(shard.id(), new LeaderResponse.Rejected(fenced)));
 
         assertThat(rounds).as("without a timer").hasSize(before + 1);
         assertThat(rounds.getLast().changed().get(shard.id()).leaderEpoch()).isEqualTo(1);
     }
 
-    private CompletableFuture<Map<PartitionId, LeaderAnswer>> fetch(LeaderSource.Round round) {
-        var answer = new CompletableFuture<Map<PartitionId, LeaderAnswer>>();
+    private CompletableFuture<Map<PartitionId, LeaderResponse>> fetch(LeaderSource.Round round) {
+        var response = new CompletableFuture<Map<PartitionId, LeaderResponse>>();
         rounds.add(round);
-        answers.add(answer);
-        return answer;
+        responses.add(response);
+        return response;
     }
 
     private Partition partition(LogStore store, String topic, PartitionImage image) {

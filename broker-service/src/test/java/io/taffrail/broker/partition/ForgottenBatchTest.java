@@ -42,9 +42,9 @@ class ForgottenBatchTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Appended.class,
-                        answer -> {
-                            assertThat(answer.isDuplicate()).isTrue();
-                            assertThat(answer.firstOffset()).isEqualTo(Appended.FORGOTTEN);
+                        response -> {
+                            assertThat(response.isDuplicate()).isTrue();
+                            assertThat(response.firstOffset()).isEqualTo(Appended.FORGOTTEN);
                         });
         assertThat(broker.partition().view().log().endOffset())
                 .as("it is there once")
@@ -58,7 +58,7 @@ class ForgottenBatchTest {
 
         broker.elect(LoneBroker.OTHER);
 
-        assertThat(again).singleElement().isInstanceOf(AppendResult.Refused.class);
+        assertThat(again).singleElement().isInstanceOf(AppendResult.Rejected.class);
     }
 
     private void sendAll() {
@@ -68,7 +68,7 @@ class ForgottenBatchTest {
     }
 
     private List<AppendResult> send(int sequence) {
-        var answers = new ArrayList<AppendResult>();
+        var responses = new ArrayList<AppendResult>();
         ByteBuffer batch = TestLog.idempotentBatch(PRODUCER, sequence);
         broker.partition()
                 .append(
@@ -77,7 +77,7 @@ class ForgottenBatchTest {
                                 Acks.ALL,
                                 Long.MAX_VALUE,
                                 () -> {},
-                                answers::add));
-        return answers;
+                                responses::add));
+        return responses;
     }
 }

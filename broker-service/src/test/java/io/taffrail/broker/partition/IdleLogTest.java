@@ -34,7 +34,7 @@ class IdleLogTest {
                         Acks.ALL,
                         Long.MAX_VALUE,
                         () -> {},
-                        answer -> {}));
+                        response -> {}));
         before.maintain(Long.MAX_VALUE);
         assertThat(startOffset(before)).isZero();
         store.close(ID);
@@ -55,7 +55,7 @@ class IdleLogTest {
                         Acks.ALL,
                         Long.MAX_VALUE,
                         () -> {},
-                        answer -> {}));
+                        response -> {}));
         store.close(ID);
 
         Partition idle = partition(store, LogConfig.DEFAULT.withRetention(-1, 1 << 20));

@@ -84,7 +84,7 @@ class IncompleteReplicaTest {
         broker.start();
 
         assertReported(Condition.INCOMPLETE, 0, 60);
-        broker.answerAndElect("ledger", 1);
+        broker.respondAndElect("ledger", 1);
         assertThat(broker.end("ledger")).isZero();
     }
 
@@ -129,7 +129,7 @@ class IncompleteReplicaTest {
         assertThat(broker.store.strays())
                 .as("a copy of what recovery truncates")
                 .hasSize(bytesOfNextBatch == 0 ? 0 : 1);
-        broker.answerAndElect("ledger", 2);
+        broker.respondAndElect("ledger", 2);
         assertThat(broker.end("ledger")).isEqualTo(40);
     }
 
@@ -258,7 +258,7 @@ class IncompleteReplicaTest {
         sixtyRecords(1, 2);
         broker.change("ledger", now -> now.withLeader(2, List.of(2), List.of(1)));
 
-        broker.partition("ledger").replicate(1, new LeaderAnswer.Diverges(new EpochEnd(0, 20)));
+        broker.partition("ledger").replicate(1, new LeaderResponse.Diverges(new EpochEnd(0, 20)));
 
         assertThat(broker.end("ledger")).isEqualTo(60);
         assertThat(broker.reports.getLast().log().condition()).isEqualTo(Condition.AHEAD_OF_LEADER);
@@ -270,7 +270,7 @@ class IncompleteReplicaTest {
         byte[] all = Files.readAllBytes(segment());
         broker.change("ledger", now -> now.withLeader(2, List.of(2), List.of()));
 
-        broker.partition("ledger").replicate(1, new LeaderAnswer.Diverges(new EpochEnd(0, 20)));
+        broker.partition("ledger").replicate(1, new LeaderResponse.Diverges(new EpochEnd(0, 20)));
 
         assertThat(broker.end("ledger")).isEqualTo(20);
         assertThat(LogFiles.path(broker.store.strays().getFirst().path(), 20, LogFiles.LOG))

@@ -12,9 +12,9 @@ class LastContactsTest {
     void anIsolatedLeaderStopsConfirmingCoordinatorsBeforeItsSessionExpires() {
         var contacts = new LastContacts(new DeposedLeaderRule(2_000, 1_000), 500);
         List<Integer> isr = List.of(1, 2, 3);
-        contacts.beat();
+        contacts.tick();
         assertThat(contacts.mayBeDeposedSoon(1, isr)).isFalse();
-        contacts.beat();
+        contacts.tick();
         assertThat(contacts.mayBeDeposedSoon(1, isr)).isTrue();
         assertThat(contacts.isLikelyDeposed(1, isr)).isFalse();
         contacts.fetchedBy(2);

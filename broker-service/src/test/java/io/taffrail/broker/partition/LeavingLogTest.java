@@ -62,10 +62,10 @@ class LeavingLogTest {
     @Test
     void theSameReplicaComesBackEmptyWhenTheSyncHasEnded() throws IOException {
         assertThatThrownBy(() -> open(ID))
-                .isInstanceOf(LogLeavingException.class)
+                .isInstanceOf(LogDeletionPendingException.class)
                 .hasMessageContaining("orders-0");
         loop.fireTimers();
-        assertThatThrownBy(() -> open(ID)).isInstanceOf(LogLeavingException.class);
+        assertThatThrownBy(() -> open(ID)).isInstanceOf(LogDeletionPendingException.class);
 
         endSync();
 
@@ -75,7 +75,7 @@ class LeavingLogTest {
     @Test
     void aTopicOfTheSameNameWaitsAsWell() throws IOException {
         var next = new PartitionId("orders", new UUID(0, 2), 0);
-        assertThatThrownBy(() -> open(next)).isInstanceOf(LogLeavingException.class);
+        assertThatThrownBy(() -> open(next)).isInstanceOf(LogDeletionPendingException.class);
 
         endSync();
 

@@ -73,7 +73,7 @@ class LogConfigsTest {
                     "true", "2", "0.25", "2000000", "compact", "gzip", "LogAppendTime", "0:1"
                 }) {
             boolean isOther = !candidate.equals(key.defaultValue());
-            if (isOther && key.refusal(candidate).isEmpty()) {
+            if (isOther && key.rejection(candidate).isEmpty()) {
                 return candidate;
             }
         }

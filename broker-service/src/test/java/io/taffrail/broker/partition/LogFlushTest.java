@@ -86,7 +86,7 @@ class LogFlushTest {
 
     private void open(long flushMessages, long flushMs) throws IOException {
         LogConfig config =
-                LogConfig.DEFAULT.change().flushMessages(flushMessages).flushMs(flushMs).done();
+                LogConfig.DEFAULT.toBuilder().flushMessages(flushMessages).flushMs(flushMs).build();
         log =
                 LogDirectory.open(Disk.real(), root, 1, "c", UUID::randomUUID, failed -> {})
                         .openLog(

@@ -128,7 +128,7 @@ public final class LoneBroker {
                                 Acks.ALL,
                                 Long.MAX_VALUE,
                                 () -> {},
-                                answer -> {}));
+                                response -> {}));
     }
 
     /** Reports that the follower has all of this broker's records. */
@@ -141,13 +141,13 @@ public final class LoneBroker {
         var read =
                 new ReplicaRead(
                         OTHER, REGISTRATION, leaderEpoch(), -1, endOffset, log.logStartOffset());
-        read.tell(partition(), partition().view());
+        read.reportProgress(partition(), partition().view());
     }
 
     /** Advances time without any contact except what the test provides. */
     public void beSilentFor(long ms) {
         for (long passed = 0; passed < ms; passed += 100) {
-            if (contacts.beat()) {
+            if (contacts.tick()) {
                 partitions.checkDoubts();
             }
         }
@@ -169,19 +169,19 @@ public final class LoneBroker {
 
     /** The broker detects that it was paused. */
     public void resume() {
-        pauseDetector.allow(-1);
-        pauseDetector.beat();
-        pauseDetector.allow(60_000);
+        pauseDetector.setPauseLimit(-1);
+        pauseDetector.tick();
+        pauseDetector.setPauseLimit(60_000);
     }
 
     /** The broker has applied the metadata that it missed during a pause. */
     public void refreshMetadata() {
-        pauseDetector.assure(List.of(loop), pauseDetector.suspicions());
+        pauseDetector.confirm(List.of(loop), pauseDetector.pauseCount());
     }
 
     /** A controller responds to a heartbeat. */
-    public void controllerAnswers() {
-        contacts.toldToServe();
+    public void controllerResponses() {
+        contacts.onConfirmed();
     }
 
     /** The other broker, as the leader, sends the next records. */
@@ -189,7 +189,7 @@ public final class LoneBroker {
         long end = partition().view().log().endOffset();
         ByteBuffer batch = TestLog.batch(end, records, leaderEpoch());
         partition()
-                .replicate(leaderEpoch(), new LeaderAnswer.Records(batch, highWatermark, 0))
+                .replicate(leaderEpoch(), new LeaderResponse.Records(batch, highWatermark, 0))
                 .join();
     }
 

@@ -4,10 +4,10 @@ import io.taffrail.broker.schema.SchemaLog;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
-import io.taffrail.schema.EntryCodec;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryEntry;
 import io.taffrail.schema.RegistryEntry.SchemaWritten;
+import io.taffrail.schema.RegistryEntryCodec;
 import io.taffrail.schema.SchemaType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class MemorySchemaLog implements SchemaLog {
     }
 
     void add(RegistryEntry entry) {
-        EntryCodec.Stored stored = EntryCodec.write(entry);
+        RegistryEntryCodec.Stored stored = RegistryEntryCodec.write(entry);
         write(stored.key(), stored.value());
     }
 

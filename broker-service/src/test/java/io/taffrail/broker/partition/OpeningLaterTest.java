@@ -55,7 +55,7 @@ class OpeningLaterTest {
 
     @Test
     void aFollowerWhoseEarlierLogIsBeingDeletedFollowsAfterTheDeletion() {
-        failures.add(new LogLeavingException(ID));
+        failures.add(new LogDeletionPendingException(ID));
 
         CompletableFuture<FollowResult> position = follower.replicaPosition(0);
         assertThat(position).isNotDone();
@@ -74,7 +74,7 @@ class OpeningLaterTest {
 
     @Test
     void aFollowerThatWasClosedMeanwhileOpensNothing() {
-        failures.add(new LogLeavingException(ID));
+        failures.add(new LogDeletionPendingException(ID));
         CompletableFuture<FollowResult> position = follower.replicaPosition(0);
 
         follower.close();
@@ -86,7 +86,7 @@ class OpeningLaterTest {
 
     @Test
     void anAppendToAClosedPartitionIsRedirectedToTheLeader() {
-        var answers = new ArrayList<AppendResult>();
+        var responses = new ArrayList<AppendResult>();
         follower.become(
                 PartitionImage.created(0, List.of(1, 2), List.of(1, 2))
                         .withLeader(2, List.of(1, 2), List.of()),
@@ -100,11 +100,11 @@ class OpeningLaterTest {
                         Acks.LEADER,
                         Long.MAX_VALUE,
                         () -> {},
-                        answers::add));
+                        responses::add));
 
-        assertThat(answers)
+        assertThat(responses)
                 .singleElement()
-                .extracting(answer -> ((AppendResult.Refused) answer).rejected().reason())
+                .extracting(response -> ((AppendResult.Rejected) response).rejected().reason())
                 .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 

@@ -26,7 +26,7 @@ class OutrunFollowerTest implements Clock {
     @BeforeEach
     void fallBehind(@TempDir Path root) throws IOException {
         broker = new LoneBroker(root, this);
-        broker.controllerAnswers();
+        broker.controllerResponses();
         broker.otherHasAll();
         broker.append(10);
         nowMs += 1_200;

@@ -8,7 +8,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchHeader;
@@ -70,7 +70,7 @@ class OwnerChangeTest {
 
         assertThat(append(epochBefore))
                 .singleElement()
-                .extracting(result -> ((Refused) result).rejected().reason())
+                .extracting(result -> ((Rejected) result).rejected().reason())
                 .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
         assertThat(leader.view().log().endOffset()).isZero();
     }
@@ -84,7 +84,7 @@ class OwnerChangeTest {
 
         assertThat(waiting)
                 .singleElement()
-                .extracting(result -> ((Refused) result).rejected().reason())
+                .extracting(result -> ((Rejected) result).rejected().reason())
                 .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         replicate();
         replicate();
@@ -124,15 +124,15 @@ class OwnerChangeTest {
     }
 
     private List<AppendResult> append(int epoch) {
-        var answers = new ArrayList<AppendResult>();
+        var responses = new ArrayList<AppendResult>();
         leader.append(
                 new PendingAppend(
                         new AppendRequest(batch(epoch), AppendOrigin.COORDINATOR),
                         Acks.ALL,
                         Long.MAX_VALUE,
                         () -> {},
-                        answers::add));
-        return answers;
+                        responses::add));
+        return responses;
     }
 
     private static ByteBuffer batch(int epoch) {
@@ -146,12 +146,12 @@ class OwnerChangeTest {
         int epoch = image.leaderEpoch();
         var at = ((FollowResult.UpTo) follower.replicaPosition(epoch).join()).next();
         var read = new ReplicaRead(2, 5, epoch, at.lastFetchedEpoch(), at.fetchOffset(), 0);
-        ReplicaRead.Finding finding = read.look(leader.view(), true);
+        ReplicaRead.Finding finding = read.validate(leader.view(), true);
         assertThat(finding).as("nothing is to be cut").isInstanceOf(ReplicaRead.Agrees.class);
-        read.tell(leader, leader.view());
+        read.reportProgress(leader, leader.view());
         PartitionView view = leader.view();
         var records =
-                new LeaderAnswer.Records(
+                new LeaderResponse.Records(
                         slice(view, at.fetchOffset()),
                         view.highWatermark(),
                         view.log().logStartOffset());

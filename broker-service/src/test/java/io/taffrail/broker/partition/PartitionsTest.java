@@ -44,14 +44,14 @@ class PartitionsTest {
         nodeEpoch = 0;
         MetadataImage leading = led(MetadataImage.EMPTY, 1);
         partitions.follow(leading);
-        assertThat(partitions.leadsInVain()).isFalse();
+        assertThat(partitions.leadsOfflinePartition()).isFalse();
         partitions.goOffline(List.of(new PartitionId("orders", TOPIC_ID, 0)), "the disk failed");
-        assertThat(partitions.leadsInVain()).isTrue();
+        assertThat(partitions.leadsOfflinePartition()).isTrue();
         PartitionImage now = leading.topics().iterator().next().partition(0);
         partitions.follow(changed(leading, now.withLeader(2, List.of(2), List.of())));
-        assertThat(partitions.leadsInVain()).as("another one leads").isFalse();
+        assertThat(partitions.leadsOfflinePartition()).as("another one leads").isFalse();
         partitions.follow(changed(leading, now.withIsr(List.of(1), List.of())));
-        assertThat(partitions.leadsInVain()).as("nobody else can").isFalse();
+        assertThat(partitions.leadsOfflinePartition()).as("nobody else can").isFalse();
     }
 
     private static MetadataImage changed(MetadataImage image, PartitionImage partition) {

@@ -17,7 +17,7 @@ class PauseDetectorTest {
     void aBrokerThatTicksOnTimeIsTrusted() {
         for (int i = 0; i < 100; i++) {
             clock.advance(900);
-            assertThat(pauseDetector.beat()).isFalse();
+            assertThat(pauseDetector.tick()).isFalse();
             assertThat(pauseDetector.isTrusted(loop)).isTrue();
         }
     }
@@ -26,23 +26,23 @@ class PauseDetectorTest {
     void theFirstCheckAfterAPauseDetectsIt() {
         clock.advance(1_001);
         assertThat(pauseDetector.isTrusted(loop)).isFalse();
-        assertThat(pauseDetector.beat()).isTrue();
+        assertThat(pauseDetector.tick()).isTrue();
         assertThat(pauseDetector.isTrusted(other)).isFalse();
     }
 
     @Test
     void aTickAfterAPauseDoesNotHideIt() {
         clock.advance(60_000);
-        assertThat(pauseDetector.beat()).isTrue();
+        assertThat(pauseDetector.tick()).isTrue();
         assertThat(pauseDetector.isTrusted(loop)).isFalse();
-        assertThat(pauseDetector.suspicions()).isEqualTo(1);
+        assertThat(pauseDetector.pauseCount()).isEqualTo(1);
     }
 
     @Test
     void trustIsRestoredForEachLoopThatHasAppliedTheRefresh() {
         clock.advance(60_000);
-        pauseDetector.beat();
-        pauseDetector.assure(List.of(loop), pauseDetector.suspicions());
+        pauseDetector.tick();
+        pauseDetector.confirm(List.of(loop), pauseDetector.pauseCount());
         assertThat(pauseDetector.isTrusted(loop)).isTrue();
         assertThat(pauseDetector.isTrusted(other)).isFalse();
     }
@@ -50,11 +50,11 @@ class PauseDetectorTest {
     @Test
     void aResponseFromBeforeTheNextPauseConfirmsNothing() {
         clock.advance(60_000);
-        pauseDetector.beat();
-        int asOf = pauseDetector.suspicions();
+        pauseDetector.tick();
+        int asOf = pauseDetector.pauseCount();
         clock.advance(60_000);
-        pauseDetector.beat();
-        pauseDetector.assure(List.of(loop), asOf);
+        pauseDetector.tick();
+        pauseDetector.confirm(List.of(loop), asOf);
         assertThat(pauseDetector.isTrusted(loop)).isFalse();
     }
 

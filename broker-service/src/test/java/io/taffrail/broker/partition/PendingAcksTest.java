@@ -6,9 +6,9 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
 class PendingAcksTest {
 
     private final PendingAcks acks = new PendingAcks();
-    private final List<AppendResult> answers = new ArrayList<>();
+    private final List<AppendResult> responses = new ArrayList<>();
 
     @Test
     void anAppendIsAcknowledgedWhenTheOffsetIsPastItsLastRecord() {
         add(0, 9, 100);
         acks.onReached(9);
-        assertThat(answers).isEmpty();
+        assertThat(responses).isEmpty();
         acks.onReached(10);
-        assertThat(answers).containsExactly(appended(0, 9));
+        assertThat(responses).containsExactly(appended(0, 9));
         assertThat(acks.isEmpty()).isTrue();
     }
 
@@ -35,26 +35,26 @@ class PendingAcksTest {
         add(5, 9, 100);
         add(10, 14, 100);
         acks.onReached(10);
-        assertThat(answers).containsExactly(appended(0, 4), appended(5, 9));
+        assertThat(responses).containsExactly(appended(0, 4), appended(5, 9));
     }
 
     @Test
     void expiredAppendsTimeOutAndTheOthersKeepWaiting() {
         add(0, 4, 50);
         add(5, 9, 100);
-        acks.expire(60, new Rejected(ErrorCode.REQUEST_TIMED_OUT, "too slow"));
-        assertThat(answers).hasSize(1).allMatch(answer -> answer instanceof Refused);
+        acks.expire(60, new Rejection(ErrorCode.REQUEST_TIMED_OUT, "too slow"));
+        assertThat(responses).hasSize(1).allMatch(response -> response instanceof Rejected);
         acks.onReached(10);
-        assertThat(answers).last().isEqualTo(appended(5, 9));
+        assertThat(responses).last().isEqualTo(appended(5, 9));
     }
 
     @Test
     void losingLeadershipFailsAllPendingAppends() {
         add(0, 4, 100);
         add(5, 9, 100);
-        var reason = new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, "moved");
+        var reason = new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, "moved");
         acks.failAll(reason);
-        assertThat(answers).containsExactly(new Refused(reason), new Refused(reason));
+        assertThat(responses).containsExactly(new Rejected(reason), new Rejected(reason));
         assertThat(acks.isEmpty()).isTrue();
     }
 
@@ -62,19 +62,20 @@ class PendingAcksTest {
     void belowTheMinimumOnlyTransactionsStopWaiting() {
         add(0, 4, 100);
         var marker = new AppendRequest(ByteBuffer.allocate(0), AppendOrigin.NEXT_EPOCH_MARKER);
-        acks.add(new PendingAppend(marker, Acks.ALL, 100, () -> {}, answers::add), appended(5, 5));
-        var reason = new Rejected(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "too few");
+        acks.add(
+                new PendingAppend(marker, Acks.ALL, 100, () -> {}, responses::add), appended(5, 5));
+        var reason = new Rejection(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "too few");
 
         acks.failTransactional(reason);
         acks.onReached(6);
 
-        assertThat(answers).containsExactly(new Refused(reason), appended(0, 4));
+        assertThat(responses).containsExactly(new Rejected(reason), appended(0, 4));
     }
 
     private void add(long first, long last, long deadlineNs) {
         var request = new AppendRequest(ByteBuffer.allocate(0), AppendOrigin.CLIENT);
         acks.add(
-                new PendingAppend(request, Acks.ALL, deadlineNs, () -> {}, answers::add),
+                new PendingAppend(request, Acks.ALL, deadlineNs, () -> {}, responses::add),
                 appended(first, last));
     }
 

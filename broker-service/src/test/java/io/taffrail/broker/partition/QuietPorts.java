@@ -30,7 +30,7 @@ final class QuietPorts {
     private QuietPorts() {}
 
     /**
-     * Configured as in a broker. Its time stands still unless {@link LastContacts#beat} is called.
+     * Configured as in a broker. Its time stands still unless {@link LastContacts#tick} is called.
      */
     static LastContacts contacts() {
         return new LastContacts(new DeposedLeaderRule(2_000, 1_000), BEAT_MS);
@@ -89,7 +89,7 @@ final class QuietPorts {
                 ports.contacts(),
                 ports.isActive(),
                 ports.nodeEpoch(),
-                ports.news(),
+                ports.refreshMetadata(),
                 ports.replicaLagMaxMs(),
                 ports.traffic(),
                 ports.disk(),

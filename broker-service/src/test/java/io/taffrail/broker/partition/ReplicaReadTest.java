@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.partition.ReplicaRead.Agrees;
 import io.taffrail.broker.partition.ReplicaRead.Diverges;
 import io.taffrail.broker.partition.ReplicaRead.Finding;
-import io.taffrail.broker.partition.ReplicaRead.Refused;
+import io.taffrail.broker.partition.ReplicaRead.Rejected;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.EpochComparison;
 import io.taffrail.broker.storage.log.PartitionLog;
@@ -53,25 +53,25 @@ class ReplicaReadTest {
 
     @Test
     void onlyTheCurrentLeaderEpochIsServed() {
-        assertThat(look(4, 2, 10)).isEqualTo(new Refused(EpochComparison.FENCED));
-        assertThat(look(6, 2, 10)).isEqualTo(new Refused(EpochComparison.UNKNOWN));
+        assertThat(look(4, 2, 10)).isEqualTo(new Rejected(EpochComparison.FENCED));
+        assertThat(look(6, 2, 10)).isEqualTo(new Rejected(EpochComparison.UNKNOWN));
     }
 
     @Test
     void aFollowerServesNoFollower() {
         var following = new PartitionView(log.view(), 10, 5, false, true, false);
-        assertThat(read(5, 5, 12).look(following, true))
-                .isEqualTo(new Refused(EpochComparison.NOT_SERVING));
+        assertThat(read(5, 5, 12).validate(following, true))
+                .isEqualTo(new Rejected(EpochComparison.NOT_SERVING));
     }
 
     @Test
     void aBrokerThatIsNotAReplicaIsRejected() {
-        assertThat(read(5, 5, 12).look(leading(), false))
-                .isEqualTo(new Refused(EpochComparison.NOT_SERVING));
+        assertThat(read(5, 5, 12).validate(leading(), false))
+                .isEqualTo(new Rejected(EpochComparison.NOT_SERVING));
     }
 
     private Finding look(int leaderEpoch, int lastFetchedEpoch, long fetchOffset) {
-        return read(leaderEpoch, lastFetchedEpoch, fetchOffset).look(leading(), true);
+        return read(leaderEpoch, lastFetchedEpoch, fetchOffset).validate(leading(), true);
     }
 
     private static ReplicaRead read(int leaderEpoch, int lastFetchedEpoch, long fetchOffset) {

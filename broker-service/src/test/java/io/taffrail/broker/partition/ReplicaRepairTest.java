@@ -60,7 +60,7 @@ class ReplicaRepairTest {
     }
 
     private final Map<Integer, Replica> others = new HashMap<>();
-    private final List<Integer> asked = new ArrayList<>();
+    private final List<Integer> requested = new ArrayList<>();
     private final PublishedView published = new PublishedView();
     private final HandLoop loop = new HandLoop();
     private final PartitionImage image =
@@ -115,15 +115,15 @@ class ReplicaRepairTest {
     private ReplicaRepair startAgain() throws IOException {
         mine = open(1);
         log = mine.log;
-        published.publish(log.view(), new Role.Follower(2, 0), RECORDS, false);
-        var ports = QuietPorts.of(1, store, this::answer);
+        published.publish(log.view(), new ReplicaRole.Follower(2, 0), RECORDS, false);
+        var ports = QuietPorts.of(1, store, this::response);
         return new ReplicaRepair(
                 new PartitionParts(ID, ports, loop, published, () -> log, () -> image, () -> {}));
     }
 
-    private CompletableFuture<ByteBuffer> answer(
+    private CompletableFuture<ByteBuffer> response(
             int broker, PartitionId id, int leaderEpoch, long offset) {
-        asked.add(broker);
+        requested.add(broker);
         try {
             long start = others.get(broker).log.view().logStartOffset();
             return offset < start
@@ -276,7 +276,7 @@ class ReplicaRepairTest {
         ReplicaRepair repair = startAgain();
 
         assertThat(readAll(log, repair::onUnreadable)).isEqualTo(written);
-        assertThat(asked).containsExactly(3, 2);
+        assertThat(requested).containsExactly(3, 2);
     }
 
     /** The other replica has not yet truncated the records of a deposed leader. */
@@ -289,7 +289,7 @@ class ReplicaRepairTest {
         ReplicaRepair repair = startAgain();
 
         assertThat(readAll(log, repair::onUnreadable)).isEqualTo(written);
-        assertThat(asked).containsExactly(3, 2);
+        assertThat(requested).containsExactly(3, 2);
     }
 
     @Test
@@ -302,7 +302,7 @@ class ReplicaRepairTest {
 
         repair.onUnreadable(damageAt(0));
         repair.onUnreadable(damageAt(0));
-        assertThat(asked).as("once, and not again at once").hasSize(2);
+        assertThat(requested).as("once, and not again at once").hasSize(2);
         others.putAll(all);
         loop.fireTimers();
         repair.onUnreadable(damageAt(0));
@@ -331,7 +331,8 @@ class ReplicaRepairTest {
                             met.add(damage.getMessage());
                             assertThat(met).as("times it was met").hasSizeLessThan(3);
                             repair.onUnreadable(damage);
-                            published.publish(log.view(), new Role.Follower(2, 0), RECORDS, false);
+                            published.publish(
+                                    log.view(), new ReplicaRole.Follower(2, 0), RECORDS, false);
                         });
 
         assertThat(read).isEqualTo(written);
@@ -373,10 +374,10 @@ class ReplicaRepairTest {
     void unreplicatedRecordsAreNotRepairedBecauseTheyMayBeTruncated() throws IOException {
         flip(segment(1, 0), 75, 3);
         ReplicaRepair repair = startAgain();
-        published.publish(log.view(), new Role.Follower(2, 0), 0, false);
+        published.publish(log.view(), new ReplicaRole.Follower(2, 0), 0, false);
 
         repair.onUnreadable(damageAt(0));
 
-        assertThat(asked).isEmpty();
+        assertThat(requested).isEmpty();
     }
 }

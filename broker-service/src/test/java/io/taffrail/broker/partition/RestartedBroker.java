@@ -53,7 +53,7 @@ final class RestartedBroker {
     LogDirStore store;
     Partitions partitions;
 
-    private final List<IntConsumer> unanswered = new ArrayList<>();
+    private final List<IntConsumer> pending = new ArrayList<>();
     private final HandLoop loop = new HandLoop();
     private LogDirs dirs;
     private long nodeEpoch;
@@ -74,14 +74,14 @@ final class RestartedBroker {
                         dirs, DoubtLedger.begin(dirs, check, incarnation), _ -> new AtOnce());
         nodeEpoch = image.appliedIndex() + 1;
         reports.clear();
-        unanswered.clear();
+        pending.clear();
         var ports =
                 QuietPorts.of(
                         store,
                         () -> nodeEpoch,
                         (report, onOutcome) -> {
                             reports.add(report);
-                            unanswered.add(onOutcome);
+                            pending.add(onOutcome);
                         });
         partitions =
                 new Partitions(ports, List.of(loop), now -> new EffectiveConfigs(now, 1, Map.of()));
@@ -162,7 +162,7 @@ final class RestartedBroker {
     }
 
     /** The controller applies the reports and elects that broker. */
-    void answerAndElect(String topic, int leader) {
+    void respondAndElect(String topic, int leader) {
         change(
                 topic,
                 now ->
@@ -171,8 +171,8 @@ final class RestartedBroker {
                                 List.of(leader),
                                 List.of(),
                                 reports.getLast().log().lastEpoch()));
-        List<IntConsumer> due = List.copyOf(unanswered);
-        unanswered.clear();
+        List<IntConsumer> due = List.copyOf(pending);
+        pending.clear();
         due.forEach(each -> each.accept(image.partition(topic, 0).partitionEpoch()));
     }
 

@@ -9,15 +9,15 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.RegistryEntry.SchemaRemoved;
 import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.SchemaType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,7 +45,7 @@ class SchemaValidationTest {
     private final MemorySchemaLog registry = new MemorySchemaLog();
     private final List<String> heard = new ArrayList<>();
     private CompletableFuture<Boolean> news = CompletableFuture.completedFuture(true);
-    private @Nullable Refused refusal;
+    private @Nullable Rejected rejection;
     private LoneBroker broker;
 
     @BeforeEach
@@ -70,8 +70,8 @@ class SchemaValidationTest {
     void aRecordWithoutASchemaIsReportedByItsIndex() {
         send("a", value(KNOWN), text("plain"), null, new byte[] {0, 0, 0});
         assertThat(heard).containsExactly("a INVALID_RECORD");
-        assertThat(refusal.records()).extracting(RecordFault::index).containsExactly(1, 3);
-        assertThat(refusal.rejected().message())
+        assertThat(rejection.records()).extracting(RecordFault::index).containsExactly(1, 3);
+        assertThat(rejection.rejected().message())
                 .startsWith(
                         "2 records are invalid, so the batch was rejected: record 1 has a value")
                 .contains("that does not start with a zero magic byte and a schema id");
@@ -82,11 +82,11 @@ class SchemaValidationTest {
     void aSchemaOfAnotherSubjectIsRejectedWithItsIdAndTheSubject() {
         registry.register("payments-value", NEW);
         send("a", value(NEW));
-        assertThat(refusal.rejected().message())
+        assertThat(rejection.rejected().message())
                 .isEqualTo(
                         "record 0 has schema id 8 in its value, which is not registered under subject orders-value:"
                                 + " register the schema there first, or produce with a registered schema");
-        assertThat(refusal.records()).extracting(RecordFault::index).containsExactly(0);
+        assertThat(rejection.records()).extracting(RecordFault::index).containsExactly(0);
     }
 
     @Test
@@ -275,8 +275,8 @@ class SchemaValidationTest {
     }
 
     private static byte[] value(int schemaId) {
-        byte[] value = new byte[RecordId.SIZE_BYTES + 3];
-        RecordId.put(value, schemaId);
+        byte[] value = new byte[SchemaIdPrefix.SIZE_BYTES + 3];
+        SchemaIdPrefix.put(value, schemaId);
         return value;
     }
 
@@ -322,9 +322,9 @@ class SchemaValidationTest {
     private void hear(String name, AppendResult result) {
         switch (result) {
             case Appended appended -> heard.add(name + " at " + appended.firstOffset());
-            case Refused refused -> {
-                refusal = refused;
-                heard.add(name + " " + refused.rejected().reason());
+            case Rejected rejected -> {
+                rejection = rejected;
+                heard.add(name + " " + rejected.rejected().reason());
             }
         }
     }

@@ -23,7 +23,7 @@ class StableOffsetTest {
 
     @TempDir Path root;
 
-    private final List<String> answered = new ArrayList<>();
+    private final List<String> responded = new ArrayList<>();
     private LoneBroker broker;
 
     @BeforeEach
@@ -42,10 +42,10 @@ class StableOffsetTest {
         end("marker", 1);
         assertThat(stableOffset()).isZero();
         end("its duplicate", 1);
-        assertThat(answered).containsExactly("a");
+        assertThat(responded).containsExactly("a");
         broker.otherHasAll();
         assertThat(stableOffset()).isEqualTo(4);
-        assertThat(answered).containsExactly("a", "marker", "its duplicate");
+        assertThat(responded).containsExactly("a", "marker", "its duplicate");
     }
 
     @Test
@@ -108,6 +108,6 @@ class StableOffsetTest {
                                 Acks.ALL,
                                 Long.MAX_VALUE,
                                 () -> {},
-                                answer -> answered.add(name)));
+                                response -> responded.add(name)));
     }
 }

@@ -163,7 +163,7 @@ class StrayLogTest {
         broker.start();
 
         StrayAdoption.adopt(broker.partition("visits"), broker.store.strays().getFirst()).join();
-        broker.answerAndElect("visits", 1);
+        broker.respondAndElect("visits", 1);
 
         assertThat(broker.end("visits")).isEqualTo(40);
         assertThat(broker.store.strays()).isEmpty();
@@ -196,7 +196,7 @@ class StrayLogTest {
         assertThat(broker.reports.getLast().log().lastEpoch())
                 .as("to be exceeded by the election")
                 .isEqualTo(7);
-        broker.answerAndElect("visits", 1);
+        broker.respondAndElect("visits", 1);
         broker.append("visits", 1);
         assertThat(broker.end("visits")).isEqualTo(50);
     }

@@ -29,9 +29,10 @@ class SyncedAtOnce extends UnusedStore {
     }
 
     @Override
-    public boolean hasTooMuch(PartitionId id, LogConfig config, long nowMs) throws IOException {
+    public boolean exceedsRetention(PartitionId id, LogConfig config, long nowMs)
+            throws IOException {
         return id.topicId().equals(directory.topicId(nameOf(id)))
-                && directory.hasTooMuch(nameOf(id), config, nowMs);
+                && directory.needsCleanup(nameOf(id), config, nowMs);
     }
 
     @Override

@@ -7,9 +7,9 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -37,7 +37,7 @@ class TransactionStartsTest {
 
     private final HandLoop loop = new HandLoop();
     private final List<String> heard = new ArrayList<>();
-    private final List<CompletableFuture<Optional<Rejected>>> questions = new ArrayList<>();
+    private final List<CompletableFuture<Optional<Rejection>>> questions = new ArrayList<>();
     private Partition partition;
 
     @BeforeEach
@@ -53,7 +53,7 @@ class TransactionStartsTest {
         send("a", 0, 0, FOR_EVER);
         assertThat(heard).isEmpty();
 
-        answer(null);
+        respond(null);
         send("b", 0, 1, FOR_EVER);
         assertThat(heard).containsExactly("a at 0", "b at 1");
         assertThat(questions).as("one question for a transaction").hasSize(1);
@@ -69,7 +69,7 @@ class TransactionStartsTest {
         sendPlain("other");
         assertThat(heard).containsExactly("other at 0");
 
-        answer(null);
+        respond(null);
         assertThat(heard).containsExactly("other at 0", "a at 1", "b at 2", "c at 3");
         assertThat(questions).hasSize(1);
     }
@@ -78,11 +78,11 @@ class TransactionStartsTest {
     void retriableErrorsAreRetriedWithIncreasingBackoff() {
         send("a", 0, 0, FOR_EVER);
         for (long pauseMs : List.of(2, 4, 8, 16, 32, 50, 50)) {
-            answer(ErrorCode.CONCURRENT_TRANSACTIONS);
+            respond(ErrorCode.CONCURRENT_TRANSACTIONS);
             assertThat(loop.delaysMs()).contains(pauseMs);
             loop.fireTimers();
         }
-        answer(null);
+        respond(null);
         assertThat(heard).containsExactly("a at 0");
         assertThat(questions).hasSize(8);
     }
@@ -91,7 +91,7 @@ class TransactionStartsTest {
     void aRejectionAppliesToAllWaitingBatches() {
         send("a", 0, 0, FOR_EVER);
         send("b", 0, 1, FOR_EVER);
-        answer(ErrorCode.TRANSACTION_ABORTABLE);
+        respond(ErrorCode.TRANSACTION_ABORTABLE);
 
         assertThat(heard)
                 .containsExactly(
@@ -104,10 +104,10 @@ class TransactionStartsTest {
     void aNewerProducerEpochIsVerifiedSeparately() {
         send("old", 0, 0, FOR_EVER);
         send("new", 1, 0, FOR_EVER);
-        answer(ErrorCode.INVALID_PRODUCER_EPOCH);
+        respond(ErrorCode.INVALID_PRODUCER_EPOCH);
         assertThat(heard).containsExactly("old INVALID_PRODUCER_EPOCH to the client");
 
-        answer(null);
+        respond(null);
         assertThat(heard).contains("new at 0");
     }
 
@@ -121,11 +121,11 @@ class TransactionStartsTest {
                         AppendOrigin.MARKER),
                 FOR_EVER,
                 null);
-        answer(null);
+        respond(null);
         assertThat(heard).containsExactly("marker at 0");
 
         loop.fireTimers();
-        answer(ErrorCode.INVALID_TXN_STATE);
+        respond(ErrorCode.INVALID_TXN_STATE);
         assertThat(heard).endsWith("a INVALID_TXN_STATE to the client");
     }
 
@@ -135,7 +135,7 @@ class TransactionStartsTest {
         loop.fireTimers();
         assertThat(heard).containsExactly("a CONCURRENT_TRANSACTIONS to the client");
 
-        answer(null);
+        respond(null);
         assertThat(partition.view().log().endOffset()).as("it came too late").isZero();
     }
 
@@ -150,12 +150,12 @@ class TransactionStartsTest {
     }
 
     /**
-     * @param refusal null to confirm
+     * @param rejection null to confirm
      */
-    private void answer(ErrorCode refusal) {
+    private void respond(ErrorCode rejection) {
         questions
                 .getLast()
-                .complete(Optional.ofNullable(refusal).map(reason -> new Rejected(reason, "")));
+                .complete(Optional.ofNullable(rejection).map(reason -> new Rejection(reason, "")));
     }
 
     private void send(String name, int epoch, int sequence, long deadlineNs) {
@@ -169,7 +169,7 @@ class TransactionStartsTest {
                 name,
                 new AppendRequest(batch, AppendOrigin.CLIENT),
                 deadlineNs,
-                new Asked((short) epoch));
+                new Requested((short) epoch));
     }
 
     private void sendPlain(String name) {
@@ -192,18 +192,18 @@ class TransactionStartsTest {
     private static String describe(AppendResult result) {
         return switch (result) {
             case Appended appended -> "at " + appended.firstOffset();
-            case Refused(Rejected refusal, _, _) ->
-                    refusal.message().equals("to the client")
-                            ? refusal.reason() + " to the client"
-                            : refusal.reason().name();
+            case Rejected(Rejection rejection, _, _) ->
+                    rejection.message().equals("to the client")
+                            ? rejection.reason() + " to the client"
+                            : rejection.reason().name();
         };
     }
 
-    private final class Asked implements ProducerTransaction {
+    private final class Requested implements ProducerTransaction {
 
         private final short epoch;
 
-        Asked(short epoch) {
+        Requested(short epoch) {
             this.epoch = epoch;
         }
 
@@ -218,15 +218,15 @@ class TransactionStartsTest {
         }
 
         @Override
-        public CompletableFuture<Optional<Rejected>> confirm() {
-            var question = new CompletableFuture<Optional<Rejected>>();
+        public CompletableFuture<Optional<Rejection>> confirm() {
+            var question = new CompletableFuture<Optional<Rejection>>();
             questions.add(question);
             return question;
         }
 
         @Override
-        public Rejected toClient(Rejected refusal) {
-            return new Rejected(refusal.reason(), "to the client");
+        public Rejection toClient(Rejection rejection) {
+            return new Rejection(rejection.reason(), "to the client");
         }
     }
 }

@@ -24,7 +24,8 @@ abstract class UnusedStore implements LogStore {
     }
 
     @Override
-    public boolean hasTooMuch(PartitionId id, LogConfig config, long nowMs) throws IOException {
+    public boolean exceedsRetention(PartitionId id, LogConfig config, long nowMs)
+            throws IOException {
         return false;
     }
 
@@ -59,7 +60,7 @@ abstract class UnusedStore implements LogStore {
     }
 
     @Override
-    public List<PartitionId> held() {
+    public List<PartitionId> storedPartitions() {
         return List.of();
     }
 

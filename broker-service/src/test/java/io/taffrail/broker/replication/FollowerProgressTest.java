@@ -14,7 +14,7 @@ class FollowerProgressTest {
 
         for (int fetch = 0; fetch < 600; fetch++) {
             follower.onFetch(1, fetch, 0, fetch + 20, fetch * 100L);
-            assertThat(follower.isInStep(fetch + 20, fetch * 100L, LAG_MAX_MS)).isTrue();
+            assertThat(follower.isCaughtUpWithin(fetch + 20, fetch * 100L, LAG_MAX_MS)).isTrue();
         }
     }
 
@@ -26,6 +26,6 @@ class FollowerProgressTest {
             follower.onFetch(1, fetch, 0, fetch * 2L, fetch * 100L);
         }
 
-        assertThat(follower.isInStep(420, 21_000, LAG_MAX_MS)).isFalse();
+        assertThat(follower.isCaughtUpWithin(420, 21_000, LAG_MAX_MS)).isFalse();
     }
 }

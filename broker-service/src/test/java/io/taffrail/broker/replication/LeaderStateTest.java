@@ -320,7 +320,7 @@ class LeaderStateTest {
         state.onAppended(10, nowMs);
         nowMs += 10 * LAG_MAX_MS;
         assertThat(state.onLocalDurable(10, nowMs)).isFalse();
-        assertThat(state.onProposalRefused(proposal, nowMs, 100)).isTrue();
+        assertThat(state.onProposalRejected(proposal, nowMs, 100)).isTrue();
         assertThat(state.highWatermark()).isEqualTo(10);
     }
 
@@ -338,7 +338,7 @@ class LeaderStateTest {
     void afterARejectionTheNextProposalIsDelayed() {
         var state = leader(BOTH, ALONE, 1);
         fetch(state, FOLLOWER, 0);
-        state.onProposalRefused(propose(state), nowMs, 100);
+        state.onProposalRejected(propose(state), nowMs, 100);
         assertThat(propose(state)).isNull();
         nowMs += 100;
         assertThat(propose(state)).isNotNull();
@@ -357,7 +357,7 @@ class LeaderStateTest {
         fetch(state, FOLLOWER, 10);
         nowMs += 10 * LAG_MAX_MS;
 
-        assertThat(state.onProposalRefused(older, nowMs, 100)).isFalse();
+        assertThat(state.onProposalRejected(older, nowMs, 100)).isFalse();
         assertThat(state.onLocalDurable(10, nowMs)).as("the third may be in the ISR").isFalse();
     }
 
@@ -380,14 +380,14 @@ class LeaderStateTest {
     @Test
     void aFollowerJoinsOnlyWithTheLogStartOffset() {
         var state = begin(image(BOTH, ALONE), 20, 20, 1);
-        state.requireStart(7, nowMs);
+        state.requireLogStartOffset(7, nowMs);
         state.onFollowerFetch(FOLLOWER, NODE_EPOCH, 20, 6, nowMs);
         assertThat(propose(state)).isNull();
 
         state.onFollowerFetch(FOLLOWER, NODE_EPOCH, 20, 7, nowMs);
         assertThat(propose(state).members()).containsKey(FOLLOWER);
 
-        state.requireStart(9, nowMs);
+        state.requireLogStartOffset(9, nowMs);
         assertThat(state.isStartReplicated(9)).as("the controller may have agreed").isFalse();
     }
 
@@ -396,7 +396,7 @@ class LeaderStateTest {
         var state = begin(image(BOTH, BOTH), 20, 20, 1);
         fetch(state, FOLLOWER, 20);
         nowMs += 10 * LAG_MAX_MS;
-        state.requireStart(7, nowMs);
+        state.requireLogStartOffset(7, nowMs);
         nowMs += LAG_MAX_MS;
         assertThat(propose(state)).isNull();
 
@@ -410,7 +410,7 @@ class LeaderStateTest {
     @Test
     void noLogStartOffsetIsReplicatedWhileAnEligibleReplicaMayLackIt() {
         var state = begin(image(BOTH, BOTH), 20, 20, 2);
-        state.requireStart(7, nowMs);
+        state.requireLogStartOffset(7, nowMs);
         decide(state, BOTH, BOTH, ALONE);
         assertThat(state.isStartReplicated(7)).isFalse();
     }

@@ -43,35 +43,35 @@ class ReplicationThrottleTest {
     @Test
     void aLaggingNewReplicaIsThrottledOnBothSides() {
         limit();
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isTrue();
-        assertThat(throttle(COPY).countsAsFollower(TOPIC, 0, 5, 6)).isTrue();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, COPY, 5, 6)).isTrue();
+        assertThat(throttle(COPY).isThrottledAsFollower(TOPIC, 0, 5, 6)).isTrue();
     }
 
     @Test
     void anInSyncReplicaIsNeverThrottled() {
         limit();
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, IN_SYNC, 5, 6)).isFalse();
-        assertThat(throttle(IN_SYNC).countsAsFollower(TOPIC, 0, 5, 6)).isFalse();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, IN_SYNC, 5, 6)).isFalse();
+        assertThat(throttle(IN_SYNC).isThrottledAsFollower(TOPIC, 0, 5, 6)).isFalse();
     }
 
     @Test
     void aReplicaThatTheHighWatermarkWaitsForIsNotThrottled() {
         limit();
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 6, 6)).isFalse();
-        assertThat(throttle(COPY).countsAsFollower(TOPIC, 0, 6, 6)).isFalse();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, COPY, 6, 6)).isFalse();
+        assertThat(throttle(COPY).isThrottledAsFollower(TOPIC, 0, 6, 6)).isFalse();
     }
 
     @Test
     void withoutARateNothingIsThrottled() {
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
-        assertThat(throttle(COPY).countsAsFollower(TOPIC, 0, 5, 6)).isFalse();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
+        assertThat(throttle(COPY).isThrottledAsFollower(TOPIC, 0, 5, 6)).isFalse();
     }
 
     @Test
     void aLeaderThatTheTopicDoesNotListThrottlesNothing() {
         limit();
         set(ConfigResource.topic("orders"), TopicConfigs.LEADER_THROTTLED_REPLICAS, "0:2,1:1");
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
     }
 
     @Test
@@ -89,16 +89,16 @@ class ReplicationThrottleTest {
                                 List.of()),
                         MetadataEvent.ChangeReason.REASSIGNMENT_BEGUN));
         set(ConfigResource.topic("orders"), TopicConfigs.LEADER_THROTTLED_REPLICAS, "");
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, 4, 5, 6)).isFalse();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, 4, 5, 6)).isFalse();
 
         set(
                 ConfigResource.ALL_BROKERS,
                 RebalanceConfigs.STATE,
                 new RebalanceState(0, 1, 1, 0, 0, true).encode());
 
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, 4, 5, 6)).isTrue();
-        assertThat(throttle(4).countsAsFollower(TOPIC, 0, 5, 6)).isTrue();
-        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, 4, 5, 6)).isTrue();
+        assertThat(throttle(4).isThrottledAsFollower(TOPIC, 0, 5, 6)).isTrue();
+        assertThat(throttle(LEADER).isThrottledAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
     }
 
     private void limit() {

@@ -1,9 +1,9 @@
 package io.taffrail.cli.access;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Times;
 import java.time.Clock;
 import java.time.Instant;
@@ -44,7 +44,7 @@ public final class ApiKeyCommand {
             },
             mixinStandardHelpOptions = true)
     int create(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Option(
                             names = "--user",
@@ -98,7 +98,7 @@ public final class ApiKeyCommand {
                     "List the API keys that you may manage. The last use is updated once an hour.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Option(
                             names = "--user",
@@ -161,7 +161,7 @@ public final class ApiKeyCommand {
             modelTransformer = DashInId.class,
             mixinStandardHelpOptions = true)
     int revoke(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Mixin Planned planned,
             @Parameters(

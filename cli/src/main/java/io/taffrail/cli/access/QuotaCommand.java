@@ -1,10 +1,10 @@
 package io.taffrail.cli.access;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class QuotaCommand {
     }
 
     @Command(name = "list", description = "List quotas.", mixinStandardHelpOptions = true)
-    int list(@Mixin Cluster on, @Mixin Output as) throws InterruptedException {
+    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
         List<JsonNode> entities = Listings.get(on.gateway(), "quotas");
         if (as.isJson()) {
             List<String> fields = List.of("user", "client_id", "ip", "quotas");
@@ -86,7 +86,7 @@ public final class QuotaCommand {
                     "Set quotas of a user, client id or address. Its other quotas are unchanged.",
             mixinStandardHelpOptions = true)
     int set(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Mixin Planned planned,
             @Mixin Entity entity,
@@ -106,7 +106,7 @@ public final class QuotaCommand {
             description = "Delete quotas of a user, client id or address.",
             mixinStandardHelpOptions = true)
     int delete(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Mixin Planned planned,
             @Mixin Entity entity,

@@ -1,10 +1,10 @@
 package io.taffrail.cli.access;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ public final class UserGroupCommand {
             description =
                     "List user groups and their members. Groups from token claims are not listed.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin Cluster on, @Mixin Output as) throws InterruptedException {
+    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
         List<JsonNode> groups = Listings.get(on.gateway(), "user-groups");
         if (as.isJson()) {
             Output.jsonLines(
@@ -56,7 +56,7 @@ public final class UserGroupCommand {
             description = "Add users to a group. A group exists while it has members.",
             mixinStandardHelpOptions = true)
     int add(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(index = "0", paramLabel = "GROUP", description = "The group name.")
                     String group,
@@ -85,7 +85,7 @@ public final class UserGroupCommand {
             description = "Remove a user from a group.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Mixin Planned planned,
             @Option(

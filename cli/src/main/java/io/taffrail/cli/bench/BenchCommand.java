@@ -1,11 +1,11 @@
 package io.taffrail.cli.bench;
 
-import io.taffrail.cli.bench.Load.Latencies;
-import io.taffrail.cli.bench.Load.Rate;
-import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.bench.BenchPhases.Latencies;
+import io.taffrail.cli.bench.BenchPhases.Rate;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Seconds;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int SIZE_BYTES_MAX = 1_000_000;
     private static final long SECONDS_MAX = 3_600;
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     @Mixin private Output as = new Output();
 
     @Option(
@@ -98,7 +98,7 @@ public final class BenchCommand implements Callable<Integer> {
                 admin.createTopics(List.of(wanted), new CreateTopicsOptions().validateOnly(true))
                         .all()
                         .get();
-                say(null, null, null, 0);
+                report(null, null, null, 0);
                 return 0;
             }
             var created = admin.createTopics(List.of(wanted));
@@ -109,7 +109,7 @@ public final class BenchCommand implements Callable<Integer> {
             try {
                 measure(topic, created.replicationFactor(topic).get());
             } finally {
-                if (isOurs(onInterruption)) {
+                if (tryRemoveHook(onInterruption)) {
                     delete(topic);
                 }
             }
@@ -120,7 +120,7 @@ public final class BenchCommand implements Callable<Integer> {
     /**
      * Removes the hook. Returns false if the shutdown has begun, in which case the hook cleans up.
      */
-    private static boolean isOurs(Thread onInterruption) {
+    private static boolean tryRemoveHook(Thread onInterruption) {
         try {
             return Runtime.getRuntime().removeShutdownHook(onInterruption);
         } catch (IllegalStateException itIsRunning) {
@@ -151,12 +151,12 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void measure(String topic, int copies) throws ExecutionException, InterruptedException {
         Properties connection = on.properties();
-        var load = new Load(connection, topic, partitions, sizeBytes);
+        var load = new BenchPhases(connection, topic, partitions, sizeBytes);
         long halfNs = TimeUnit.SECONDS.toNanos(seconds) / 2;
         Rate produced = load.produce(acks, records, halfNs);
         Rate consumed = load.consume(produced.records());
         Latencies latencies = load.oneByOne(acks, halfNs);
-        say(produced, consumed, latencies, copies);
+        report(produced, consumed, latencies, copies);
         if (consumed.records() < produced.records()) {
             throw new CommandFailure(
                     "Only %d of %d records were consumed within 30 s."
@@ -164,7 +164,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private void say(
+    private void report(
             @Nullable Rate produced,
             @Nullable Rate consumed,
             @Nullable Latencies latencies,
@@ -223,11 +223,11 @@ public final class BenchCommand implements Callable<Integer> {
         json.put("size_bytes", sizeBytes);
         json.put("acks", acks);
         json.put("partitions", partitions);
-        Number told = replicas;
+        Number reported = replicas;
         if (copies > 0) {
-            told = copies;
+            reported = copies;
         }
-        json.put("replicas", told);
+        json.put("replicas", reported);
         json.put("produce", produced == null ? null : json(produced));
         json.put("consume", consumed == null ? null : json(consumed));
         json.put("acknowledged", latencies == null ? null : json(latencies.acknowledged()));

@@ -28,7 +28,7 @@ final class Quantiles {
     /**
      * @param q the quantile, such as 0.99
      * @return the smallest sample that this fraction of all samples does not exceed, in
-     * milliseconds; 0 if there are none
+     *     milliseconds; 0 if there are none
      */
     double ms(double q) {
         if (size == 0) {

@@ -1,6 +1,6 @@
 package io.taffrail.cli.cluster;
 
-import io.taffrail.cli.cluster.NodeProcess.State;
+import io.taffrail.cli.cluster.LocalNodeProcess.State;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
@@ -50,7 +50,7 @@ public final class ClusterCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     /** The option for the cluster's directory, mixed into every subcommand. */
-    static final class In {
+    static final class DataOption {
         @Option(
                 names = "--data",
                 paramLabel = "DIR",
@@ -65,7 +65,7 @@ public final class ClusterCommand {
             description = "Start all nodes that are not running, and wait until they are ready.",
             mixinStandardHelpOptions = true)
     int up(
-            @Mixin In in,
+            @Mixin DataOption in,
             @Mixin Output as,
             @Option(
                             names = "--controllers",
@@ -108,7 +108,9 @@ public final class ClusterCommand {
                                     "The start of the port range for internal listeners (default: ${DEFAULT-VALUE}).")
                     int portBase)
             throws IOException, InterruptedException {
-        var wanted = new Layout(controllers, brokers, gateways, kafkaPort, httpPort, portBase);
+        var wanted =
+                new LocalClusterLayout(
+                        controllers, brokers, gateways, kafkaPort, httpPort, portBase);
         LocalCluster cluster = LocalCluster.openOrCreate(in.directory, wanted);
         Properties actual = cluster.layout().toProperties();
         wanted.toProperties()
@@ -147,12 +149,12 @@ public final class ClusterCommand {
             description =
                     "Show the state of each node. Exits with status 1 if a node is not running.",
             mixinStandardHelpOptions = true)
-    int status(@Mixin In in, @Mixin Output as) throws IOException {
+    int status(@Mixin DataOption in, @Mixin Output as) throws IOException {
         LocalCluster cluster = LocalCluster.open(in.directory);
         List<List<String>> rows = new ArrayList<>();
         List<Map<String, Object>> lines = new ArrayList<>();
         boolean isAllRunning = true;
-        for (NodeProcess each : cluster.nodes()) {
+        for (LocalNodeProcess each : cluster.nodes()) {
             State state = each.state();
             isAllRunning &= state == State.RUNNING;
             lines.add(line(each, state));
@@ -173,7 +175,7 @@ public final class ClusterCommand {
         return isAllRunning ? 0 : 1;
     }
 
-    private static Map<String, Object> line(NodeProcess node, State state) throws IOException {
+    private static Map<String, Object> line(LocalNodeProcess node, State state) throws IOException {
         var line = new LinkedHashMap<String, Object>();
         line.put("node", node.node().name());
         line.put("state", state.name().toLowerCase(Locale.ROOT));
@@ -186,7 +188,7 @@ public final class ClusterCommand {
 
     @Command(name = "kill", description = "Kill nodes (SIGKILL).", mixinStandardHelpOptions = true)
     int kill(
-            @Mixin In in,
+            @Mixin DataOption in,
             @Mixin Planned planned,
             @Parameters(
                             arity = "1..*",
@@ -202,7 +204,7 @@ public final class ClusterCommand {
             description = "Pause nodes (SIGSTOP) to simulate a frozen machine.",
             mixinStandardHelpOptions = true)
     int pause(
-            @Mixin In in,
+            @Mixin DataOption in,
             @Mixin Planned planned,
             @Parameters(
                             arity = "1..*",
@@ -218,7 +220,7 @@ public final class ClusterCommand {
             description = "Resume paused nodes (SIGCONT).",
             mixinStandardHelpOptions = true)
     int resume(
-            @Mixin In in,
+            @Mixin DataOption in,
             @Parameters(
                             arity = "1..*",
                             paramLabel = "NODE",
@@ -235,13 +237,13 @@ public final class ClusterCommand {
      * @return whether to apply the action
      */
     private static boolean confirm(
-            In in, Planned planned, String action, @Nullable List<String> names)
+            DataOption in, Planned planned, String action, @Nullable List<String> names)
             throws IOException {
         LocalCluster cluster = LocalCluster.open(in.directory);
-        List<NodeProcess> nodes =
+        List<LocalNodeProcess> nodes =
                 names == null ? cluster.nodes() : names.stream().map(cluster::node).toList();
         List<Map<String, @Nullable Object>> targets = new ArrayList<>();
-        for (NodeProcess each : nodes) {
+        for (LocalNodeProcess each : nodes) {
             Long pid = each.handle().map(ProcessHandle::pid).orElse(null);
             if (pid == null && List.of("kill", "pause").contains(action)) {
                 throw new CommandFailure(each.node().name() + " is not running");
@@ -255,7 +257,7 @@ public final class ClusterCommand {
         return isApplied;
     }
 
-    private static int signal(In in, List<String> names, String signal)
+    private static int signal(DataOption in, List<String> names, String signal)
             throws IOException, InterruptedException {
         LocalCluster cluster = LocalCluster.open(in.directory);
         for (String name : names) {
@@ -272,7 +274,7 @@ public final class ClusterCommand {
             description = "Shut down nodes gracefully (SIGTERM), and wait until they exit.",
             mixinStandardHelpOptions = true)
     int stop(
-            @Mixin In in,
+            @Mixin DataOption in,
             @Mixin Planned planned,
             @Parameters(
                             arity = "1..*",
@@ -294,7 +296,7 @@ public final class ClusterCommand {
             description = "Start nodes, and wait until they are ready.",
             mixinStandardHelpOptions = true)
     int start(
-            @Mixin In in,
+            @Mixin DataOption in,
             @Parameters(
                             arity = "1..*",
                             paramLabel = "NODE",
@@ -310,7 +312,8 @@ public final class ClusterCommand {
             name = "restart",
             description = "Perform a rolling restart of all nodes.",
             mixinStandardHelpOptions = true)
-    int restart(@Mixin In in, @Mixin Planned planned) throws IOException, InterruptedException {
+    int restart(@Mixin DataOption in, @Mixin Planned planned)
+            throws IOException, InterruptedException {
         if (confirm(in, planned, "restart", null)) {
             LocalCluster.open(in.directory).restart(System.out::println);
         }
@@ -321,7 +324,8 @@ public final class ClusterCommand {
             name = "down",
             description = "Stop all nodes and keep their data.",
             mixinStandardHelpOptions = true)
-    int down(@Mixin In in, @Mixin Planned planned) throws IOException, InterruptedException {
+    int down(@Mixin DataOption in, @Mixin Planned planned)
+            throws IOException, InterruptedException {
         if (confirm(in, planned, "stop", null)) {
             LocalCluster.open(in.directory).stop();
         }

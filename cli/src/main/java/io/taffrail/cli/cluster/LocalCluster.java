@@ -1,7 +1,7 @@
 package io.taffrail.cli.cluster;
 
-import io.taffrail.cli.cluster.Layout.Role;
-import io.taffrail.cli.cluster.NodeProcess.State;
+import io.taffrail.cli.cluster.LocalClusterLayout.Role;
+import io.taffrail.cli.cluster.LocalNodeProcess.State;
 import io.taffrail.cli.command.CommandFailure;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,24 +21,24 @@ import java.util.function.Consumer;
 final class LocalCluster {
 
     private static final String LAYOUT = "cluster.properties";
-    private static final long LOOK_NS = 100_000_000;
+    private static final long POLL_NS = 100_000_000;
     private static final int READY_WITHIN_S = 120;
 
-    private final Layout layout;
-    private final List<NodeProcess> nodes;
+    private final LocalClusterLayout layout;
+    private final List<LocalNodeProcess> nodes;
 
-    private LocalCluster(Layout layout, Path directory) {
+    private LocalCluster(LocalClusterLayout layout, Path directory) {
         this.layout = layout;
         Path absolute = directory.toAbsolutePath().normalize();
         String javaOptions = layout.javaOptions(Runtime.getRuntime().availableProcessors());
         this.nodes =
                 layout.nodes(absolute).stream()
-                        .map(node -> new NodeProcess(node, absolute, javaOptions))
+                        .map(node -> new LocalNodeProcess(node, absolute, javaOptions))
                         .toList();
     }
 
     /** The existing cluster of the directory, or a new one with this layout. */
-    static LocalCluster openOrCreate(Path directory, Layout wanted) throws IOException {
+    static LocalCluster openOrCreate(Path directory, LocalClusterLayout wanted) throws IOException {
         Path file = directory.resolve(LAYOUT);
         if (Files.exists(file)) {
             return open(directory);
@@ -62,18 +62,18 @@ final class LocalCluster {
         try (var in = Files.newBufferedReader(file)) {
             properties.load(in);
         }
-        return new LocalCluster(Layout.of(properties), directory);
+        return new LocalCluster(LocalClusterLayout.of(properties), directory);
     }
 
-    Layout layout() {
+    LocalClusterLayout layout() {
         return layout;
     }
 
-    List<NodeProcess> nodes() {
+    List<LocalNodeProcess> nodes() {
         return nodes;
     }
 
-    NodeProcess node(String name) {
+    LocalNodeProcess node(String name) {
         return nodes.stream()
                 .filter(each -> each.node().name().equals(name))
                 .findFirst()
@@ -91,20 +91,20 @@ final class LocalCluster {
     }
 
     /** Starts all stopped nodes concurrently, and waits until they are ready. */
-    void start(List<NodeProcess> wanted, Consumer<String> tell)
+    void start(List<LocalNodeProcess> wanted, Consumer<String> report)
             throws IOException, InterruptedException {
-        List<NodeProcess> missing =
+        List<LocalNodeProcess> missing =
                 wanted.stream().filter(each -> each.state() == State.STOPPED).toList();
-        for (NodeProcess each : missing) {
+        for (LocalNodeProcess each : missing) {
             requireFreePorts(each.node());
         }
         long startedNs = System.nanoTime();
-        for (NodeProcess each : missing) {
+        for (LocalNodeProcess each : missing) {
             each.start();
         }
-        for (NodeProcess each : wanted) {
+        for (LocalNodeProcess each : wanted) {
             awaitReady(each);
-            tell.accept(
+            report.accept(
                     "%-12s %-45s ready after %.1f s"
                             .formatted(
                                     each.node().name(),
@@ -113,7 +113,7 @@ final class LocalCluster {
         }
     }
 
-    private static void requireFreePorts(Layout.Node node) {
+    private static void requireFreePorts(LocalClusterLayout.Node node) {
         for (int port : node.ports()) {
             if (!isFree(port)) {
                 throw new CommandFailure(
@@ -137,7 +137,7 @@ final class LocalCluster {
     }
 
     /** A killed process looks stopped before its last thread has released its ports. */
-    static void awaitKilled(NodeProcess process) {
+    static void awaitKilled(LocalNodeProcess process) {
         // After this time, the port belongs to another program.
         long releasedNs = System.nanoTime() + 5_000_000_000L;
         await(
@@ -150,7 +150,7 @@ final class LocalCluster {
                 () -> process.node().name() + " has not exited after SIGKILL");
     }
 
-    private static void awaitReady(NodeProcess process) {
+    private static void awaitReady(LocalNodeProcess process) {
         await(
                 process::isReady,
                 () -> process.state() == State.STOPPED,
@@ -160,19 +160,19 @@ final class LocalCluster {
                                 + " is not ready. The last lines of "
                                 + process.log()
                                 + ":\n"
-                                + process.lastWords());
+                                + process.logTail());
     }
 
     private static void await(
             BooleanSupplier wanted,
-            BooleanSupplier hopeless,
-            java.util.function.Supplier<String> complaint) {
+            BooleanSupplier hasFailed,
+            java.util.function.Supplier<String> message) {
         long deadlineNs = System.nanoTime() + READY_WITHIN_S * 1_000_000_000L;
         while (!wanted.getAsBoolean()) {
-            if (hopeless.getAsBoolean() || System.nanoTime() > deadlineNs) {
-                throw new CommandFailure(complaint.get());
+            if (hasFailed.getAsBoolean() || System.nanoTime() > deadlineNs) {
+                throw new CommandFailure(message.get());
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 
@@ -181,27 +181,28 @@ final class LocalCluster {
      * replicas are in sync. Controllers come last, and the active one at the very end, so that it
      * can elect leaders while the others restart.
      */
-    void restart(Consumer<String> tell) throws IOException, InterruptedException {
-        Optional<NodeProcess> active = activeController();
-        List<NodeProcess> order = new ArrayList<>(nodes);
+    void restart(Consumer<String> report) throws IOException, InterruptedException {
+        Optional<LocalNodeProcess> active = activeController();
+        List<LocalNodeProcess> order = new ArrayList<>(nodes);
         order.sort(
-                Comparator.comparing((NodeProcess each) -> each.node().role() == Role.CONTROLLER)
+                Comparator.comparing(
+                                (LocalNodeProcess each) -> each.node().role() == Role.CONTROLLER)
                         .thenComparing(each -> active.isPresent() && active.get().equals(each)));
-        for (NodeProcess each : order) {
+        for (LocalNodeProcess each : order) {
             awaitInSync();
             long startedNs = System.nanoTime();
             each.stop();
             each.start();
             awaitReady(each);
-            tell.accept(
+            report.accept(
                     "%-12s restarted in %.1f s"
                             .formatted(each.node().name(), (System.nanoTime() - startedNs) / 1e9));
         }
         awaitInSync();
     }
 
-    Optional<NodeProcess> activeController() {
-        return nodes.stream().filter(NodeProcess::isActiveController).findFirst();
+    Optional<LocalNodeProcess> activeController() {
+        return nodes.stream().filter(LocalNodeProcess::isActiveController).findFirst();
     }
 
     private void awaitInSync() {
@@ -222,12 +223,12 @@ final class LocalCluster {
      */
     void stop() throws IOException, InterruptedException {
         for (Role role : List.of(Role.GATEWAY, Role.BROKER, Role.CONTROLLER)) {
-            List<NodeProcess> ofRole =
+            List<LocalNodeProcess> ofRole =
                     nodes.stream().filter(each -> each.node().role() == role).toList();
-            for (NodeProcess each : ofRole) {
-                each.beginToStop();
+            for (LocalNodeProcess each : ofRole) {
+                each.requestStop();
             }
-            for (NodeProcess each : ofRole) {
+            for (LocalNodeProcess each : ofRole) {
                 each.awaitStopped();
             }
         }

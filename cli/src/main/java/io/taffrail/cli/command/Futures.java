@@ -35,6 +35,7 @@ public final class Futures {
     /**
      * Reports every success, even after a failure, because the cluster applies each part
      * separately.
+     *
      * @throws CommandFailure naming each part that failed
      */
     public static <K> void forEach(

@@ -25,7 +25,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends requests to a gateway. {@link Cluster} determines its URL. */
+/** Sends requests to a gateway. {@link TargetCluster} determines its URL. */
 public final class GatewayClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -80,6 +80,7 @@ public final class GatewayClient {
 
     /**
      * Requests a stream of server-sent events.
+     *
      * @throws CommandFailure if the gateway is unreachable or rejects the request
      */
     public EventLines events(String path) throws InterruptedException {
@@ -92,11 +93,12 @@ public final class GatewayClient {
                             .build()
                             .send(request, BodyHandlers.ofLines());
         } catch (IOException e) {
-            throw silence();
+            throw unreachable();
         }
         if (response.statusCode() >= 300) {
             try (Stream<String> lines = response.body()) {
-                throw refusal(request, response.statusCode(), lines.collect(Collectors.joining()));
+                throw rejection(
+                        request, response.statusCode(), lines.collect(Collectors.joining()));
             }
         }
         return new EventLines(response.body());
@@ -120,7 +122,7 @@ public final class GatewayClient {
                 response.statusCode() == 404
                         && read(request, 404, response.body()).path("error_code").asInt(0)
                                 > PATH_UNKNOWN;
-        return isUnknown ? Optional.empty() : Optional.of(answer(request, response));
+        return isUnknown ? Optional.empty() : Optional.of(bodyOf(request, response));
     }
 
     /** Posts record objects, one per line, and returns the result or the error of each. */
@@ -134,7 +136,7 @@ public final class GatewayClient {
         HttpResponse<String> response = exchange(request);
         JsonNode results = read(request, response.statusCode(), response.body()).path("results");
         if (!results.isArray()) {
-            throw refusal(request, response.statusCode(), response.body());
+            throw rejection(request, response.statusCode(), response.body());
         }
         return results;
     }
@@ -161,6 +163,7 @@ public final class GatewayClient {
 
     /**
      * Sends a destructive request, as a dry run or with a plan id if the options say so.
+     *
      * @param path below the cluster's path, unless it starts with a slash
      * @param body sent unchanged if it is a byte array, otherwise as JSON
      */
@@ -174,7 +177,7 @@ public final class GatewayClient {
         HttpRequest probe = request(LOCAL).GET().build();
         HttpResponse<String> probed = exchange(probe);
         if (probed.statusCode() >= 500) {
-            throw refusal(probe, probed.statusCode(), probed.body());
+            throw rejection(probe, probed.statusCode(), probed.body());
         }
         if (probed.statusCode() == 404) {
             throw new CommandFailure(
@@ -202,7 +205,7 @@ public final class GatewayClient {
                     ? Optional.empty()
                     : Optional.of(session.getPeerCertificates()[0]);
         } catch (SSLPeerUnverifiedException e) {
-            throw silence();
+            throw unreachable();
         }
     }
 
@@ -223,7 +226,7 @@ public final class GatewayClient {
 
     private static HttpClient.Builder client() {
         HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
-        SignIn.present().prepare(client);
+        CommandConfig.current().configureTls(client);
         return client;
     }
 
@@ -234,7 +237,7 @@ public final class GatewayClient {
                     HttpRequest.newBuilder(URI.create(base + path))
                             .header("Accept", "application/json")
                             .timeout(TIMEOUT);
-            SignIn.present()
+            CommandConfig.current()
                     .authorization()
                     .ifPresent(user -> request.header("Authorization", user));
             return request;
@@ -245,17 +248,17 @@ public final class GatewayClient {
     }
 
     private JsonNode send(HttpRequest request) throws InterruptedException {
-        return answer(request, exchange(request));
+        return bodyOf(request, exchange(request));
     }
 
     private HttpResponse<String> exchange(HttpRequest request) throws InterruptedException {
         try (HttpClient client = client().build()) {
             return client.send(request, BodyHandlers.ofString());
         } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
-            throw silence();
+            throw unreachable();
         } catch (IOException e) {
             throw request.method().equals("GET")
-                    ? silence()
+                    ? unreachable()
                     : new CommandFailure(
                             "The gateway at "
                                     + url()
@@ -263,21 +266,21 @@ public final class GatewayClient {
         }
     }
 
-    private static JsonNode answer(HttpRequest request, HttpResponse<String> response) {
+    private static JsonNode bodyOf(HttpRequest request, HttpResponse<String> response) {
         if (response.statusCode() >= 300) {
-            throw refusal(request, response.statusCode(), response.body());
+            throw rejection(request, response.statusCode(), response.body());
         }
         return read(request, response.statusCode(), response.body());
     }
 
-    private CommandFailure silence() {
+    private CommandFailure unreachable() {
         return new CommandFailure(
                 "Cannot connect to a gateway at "
                         + url()
                         + ". Start one, or specify its URL with --http or TAFFRAIL_HTTP.");
     }
 
-    private static CommandFailure refusal(HttpRequest request, int status, String text) {
+    private static CommandFailure rejection(HttpRequest request, int status, String text) {
         if (status < 400) {
             return new CommandFailure(
                     "%s returned a redirect (status %d). Specify the gateway's own URL with --http or TAFFRAIL_HTTP."

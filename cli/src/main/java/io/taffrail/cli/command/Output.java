@@ -18,7 +18,7 @@ import tools.jackson.databind.ObjectMapper;
 public final class Output {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final PrettyPrinter FOR_PEOPLE =
+    private static final PrettyPrinter INDENTED =
             new DefaultPrettyPrinter(
                             Separators.createDefaultInstance()
                                     .withObjectNameValueSpacing(Separators.Spacing.AFTER)
@@ -50,7 +50,7 @@ public final class Output {
 
     /** Prints indented JSON, as jq does, for a file that is edited and compared line by line. */
     public static void file(PrintStream out, Object value) {
-        out.println(JSON.writer().with(FOR_PEOPLE).writeValueAsString(value));
+        out.println(JSON.writer().with(INDENTED).writeValueAsString(value));
     }
 
     public static void jsonLines(PrintStream out, Collection<?> values) {

@@ -15,13 +15,13 @@ public final class StandardOutput {
     private static final int FILE_TYPE = 0xF000;
     private static final int FIFO = 0x1000;
 
-    private static volatile boolean isOfProcess;
+    private static volatile boolean isProcessOutput;
 
     private StandardOutput() {}
 
     /** Declares that {@link System#out} is the process's own output, and not a test's buffer. */
-    public static void own() {
-        isOfProcess = true;
+    public static void markAsProcessOutput() {
+        isProcessOutput = true;
     }
 
     /** A buffer in front of {@link System#out}. Its {@code checkError} reports failed writes. */
@@ -43,7 +43,7 @@ public final class StandardOutput {
 
     public static boolean isPipe() {
         try {
-            return isOfProcess
+            return isProcessOutput
                     && Files.getAttribute(Path.of("/dev/stdout"), "unix:mode")
                             instanceof Integer mode
                     && (mode & FILE_TYPE) == FIFO;

@@ -1,8 +1,8 @@
 package io.taffrail.cli.connector;
 
-import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.TargetCluster;
 import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
@@ -43,8 +43,8 @@ public final class ConnectClient {
     /** The status that workers return while they rebalance their connectors. */
     private static final int CONFLICT = 409;
 
-    private static final int TRIES_MAX = 40;
-    private static final long NEXT_TRY_MS = 500;
+    private static final int ATTEMPTS_MAX = 40;
+    private static final long RETRY_MS = 500;
 
     @Option(
             names = "--connect",
@@ -79,7 +79,7 @@ public final class ConnectClient {
             return;
         }
         url = DEFAULT_URL;
-        var cluster = new Cluster();
+        var cluster = new TargetCluster();
         if (cluster.isNamed()
                 && !get("/").path("kafka_cluster_id").asString("").equals(cluster.id())) {
             throw new CommandFailure(
@@ -102,10 +102,10 @@ public final class ConnectClient {
     /** The response body, or empty if the resource does not exist or access is forbidden. */
     Optional<JsonNode> find(String path) throws InterruptedException {
         HttpRequest request = request("GET", path, null);
-        HttpResponse<String> response = patiently(request);
+        HttpResponse<String> response = sendWithRetries(request);
         boolean isMissing =
                 response.statusCode() == NOT_FOUND || response.statusCode() == FORBIDDEN;
-        return isMissing ? Optional.empty() : Optional.of(answer(response));
+        return isMissing ? Optional.empty() : Optional.of(successBody(response));
     }
 
     /**
@@ -113,7 +113,7 @@ public final class ConnectClient {
      * @throws CommandFailure if the worker is unreachable or rejects the request
      */
     JsonNode send(String method, String path, @Nullable Object body) throws InterruptedException {
-        return answer(patiently(request(method, path, body)));
+        return successBody(sendWithRetries(request(method, path, body)));
     }
 
     private HttpRequest request(String method, String path, @Nullable Object body)
@@ -166,25 +166,25 @@ public final class ConnectClient {
         return new String(typed);
     }
 
-    private HttpResponse<String> patiently(HttpRequest request) throws InterruptedException {
+    private HttpResponse<String> sendWithRetries(HttpRequest request) throws InterruptedException {
         // The latch is never counted down: each wait ends with its timeout or an interrupt.
         var ended = new CountDownLatch(1);
         HttpResponse<String> response = exchange(request);
-        for (int tries = 1; isSharingOut(response) && tries < TRIES_MAX; tries++) {
-            if (!ended.await(NEXT_TRY_MS, TimeUnit.MILLISECONDS)) {
+        for (int tries = 1; isRebalancing(response) && tries < ATTEMPTS_MAX; tries++) {
+            if (!ended.await(RETRY_MS, TimeUnit.MILLISECONDS)) {
                 response = exchange(request);
             }
         }
         return response;
     }
 
-    private static boolean isSharingOut(HttpResponse<String> response) {
+    private static boolean isRebalancing(HttpResponse<String> response) {
         return response.statusCode() == CONFLICT && !response.body().contains("already exists");
     }
 
     private HttpResponse<String> exchange(HttpRequest request) throws InterruptedException {
         HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
-        SignIn.present().prepare(client);
+        CommandConfig.current().configureTls(client);
         try (HttpClient open = client.build()) {
             return open.send(request, BodyHandlers.ofString());
         } catch (IOException e) {
@@ -202,7 +202,7 @@ public final class ConnectClient {
         }
     }
 
-    private JsonNode answer(HttpResponse<String> response) {
+    private JsonNode successBody(HttpResponse<String> response) {
         int status = response.statusCode();
         if (status == UNAUTHORIZED) {
             throw new CommandFailure(
@@ -219,7 +219,7 @@ public final class ConnectClient {
             return body;
         }
         String reason = body.path("message").asString("");
-        if (isSharingOut(response)) {
+        if (isRebalancing(response)) {
             throw new CommandFailure(
                     "The workers at "
                             + url()

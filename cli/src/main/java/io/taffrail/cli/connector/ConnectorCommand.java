@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "connector",
         description = "List, create, describe, pause, restart and delete Kafka Connect connectors.",
-        subcommands = {DescribeCommand.class, CreateCommand.class, RestartCommand.class})
+        subcommands = {ConnectorDescribeCommand.class, CreateCommand.class, RestartCommand.class})
 public final class ConnectorCommand {
 
     @Command(
@@ -45,7 +45,7 @@ public final class ConnectorCommand {
                             each.name(),
                             each.type(),
                             each.connector().state(),
-                            each.tasksInWords(),
+                            each.taskSummary(),
                             topics.isEmpty() ? "-" : String.join(", ", topics)));
         }
         if (!as.isJson()) {

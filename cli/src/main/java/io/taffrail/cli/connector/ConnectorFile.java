@@ -15,6 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A connector definition from a file: {@code {"name", "config"}} as in Connect's REST API, the
  * settings alone, or the properties of a standalone worker.
+ *
  * @param name null if the file has none
  * @param initialState null for running
  */

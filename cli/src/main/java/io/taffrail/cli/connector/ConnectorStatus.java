@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The status of a connector and its tasks, as reported by a worker.
+ *
  * @param type source or sink
  */
 record ConnectorStatus(String name, String type, Part connector, List<Part> tasks) {
@@ -23,6 +24,7 @@ record ConnectorStatus(String name, String type, Part connector, List<Part> task
 
     /**
      * The connector itself, or one of its tasks.
+     *
      * @param name {@code connector} or {@code task 0}
      * @param state in lower case, such as running, paused, failed
      * @param worker the address of the worker that runs it
@@ -93,7 +95,7 @@ record ConnectorStatus(String name, String type, Part connector, List<Part> task
     }
 
     /** Such as {@code 2 running, 1 failed}. */
-    String tasksInWords() {
+    String taskSummary() {
         Map<String, Long> counts =
                 tasks.stream()
                         .collect(

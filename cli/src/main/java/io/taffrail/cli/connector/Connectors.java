@@ -78,7 +78,7 @@ final class Connectors {
     }
 
     /** The settings to mask, according to the definition of the connector's class. */
-    ConnectorSecrets hidden(Map<String, String> config) throws InterruptedException {
+    ConnectorSecrets secrets(Map<String, String> config) throws InterruptedException {
         Set<String> passwords = new HashSet<>();
         String type = config.get("connector.class");
         if (type == null) {
@@ -96,20 +96,21 @@ final class Connectors {
 
     /**
      * A worker's validation result for a configuration.
+     *
      * @param errors by setting
      */
-    record Review(Map<String, List<String>> errors, ConnectorSecrets hidden) {}
+    record Validation(Map<String, List<String>> errors, ConnectorSecrets hidden) {}
 
-    Review review(Map<String, String> config) throws InterruptedException {
+    Validation validate(Map<String, String> config) throws InterruptedException {
         String type = config.getOrDefault("connector.class", "");
-        JsonNode answer =
+        JsonNode response =
                 connect.send(
                         "PUT",
                         "/connector-plugins/" + GatewayClient.encoded(type) + "/config/validate",
                         config);
         var errors = new TreeMap<String, List<String>>();
         Set<String> passwords = new HashSet<>();
-        for (JsonNode each : answer.path("configs")) {
+        for (JsonNode each : response.path("configs")) {
             String setting = each.path("value").path("name").asString("");
             if (each.path("definition").path("type").asString("").equals(PASSWORD)) {
                 passwords.add(setting);
@@ -123,7 +124,7 @@ final class Connectors {
         var secrets = new ConnectorSecrets(passwords);
         errors.values()
                 .forEach(reasons -> reasons.replaceAll(each -> secrets.maskText(each, config)));
-        return new Review(errors, secrets);
+        return new Validation(errors, secrets);
     }
 
     /** Creates the connector, or replaces the configuration of an existing one. */

@@ -3,7 +3,7 @@ package io.taffrail.cli.connector;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
-import io.taffrail.cli.connector.Connectors.Review;
+import io.taffrail.cli.connector.Connectors.Validation;
 import io.taffrail.plan.ConnectorSecrets;
 import io.taffrail.plan.Plan;
 import java.io.IOException;
@@ -77,14 +77,14 @@ final class CreateCommand implements Callable<Integer> {
         var connectors = new Connectors(connect);
         Map<String, String> before = connectors.config(connector);
         Map<String, String> stored = before == null ? Map.of() : before;
-        ConnectorSecrets secrets = connectors.hidden(stored);
+        ConnectorSecrets secrets = connectors.secrets(stored);
         config.putAll(secrets.restore(config, stored));
-        Review review = connectors.review(config);
-        if (!review.errors().isEmpty()) {
-            refuse(connector, review.errors());
+        Validation validation = connectors.validate(config);
+        if (!validation.errors().isEmpty()) {
+            reject(connector, validation.errors());
             return 1;
         }
-        List<Change> changes = changes(stored, config, review.hidden());
+        List<Change> changes = changes(stored, config, validation.hidden());
         boolean isApplied =
                 planned.confirm(
                         new Plan(
@@ -96,7 +96,7 @@ final class CreateCommand implements Callable<Integer> {
         } else if (isApplied && !changes.isEmpty()) {
             connectors.save(connector, config);
         }
-        tell(connector, before == null, changes);
+        report(connector, before == null, changes);
         return 0;
     }
 
@@ -117,7 +117,7 @@ final class CreateCommand implements Callable<Integer> {
         return found.strip();
     }
 
-    private void refuse(String connector, Map<String, List<String>> errors) {
+    private void reject(String connector, Map<String, List<String>> errors) {
         if (as.isJson()) {
             var json = new LinkedHashMap<String, Object>();
             json.put("connector", connector);
@@ -135,7 +135,7 @@ final class CreateCommand implements Callable<Integer> {
     }
 
     private static List<Change> changes(
-            Map<String, String> before, Map<String, String> after, ConnectorSecrets hidden) {
+            Map<String, String> before, Map<String, String> after, ConnectorSecrets secrets) {
         var all = new TreeSet<>(before.keySet());
         all.addAll(after.keySet());
         return all.stream()
@@ -143,17 +143,17 @@ final class CreateCommand implements Callable<Integer> {
                 .map(each ->
                         new Change(
                                 each,
-                                shown(hidden, each, before.get(each)),
-                                shown(hidden, each, after.get(each))))
+                                shown(secrets, each, before.get(each)),
+                                shown(secrets, each, after.get(each))))
                 .toList();
     }
 
     private static @Nullable String shown(
-            ConnectorSecrets hidden, String setting, @Nullable String value) {
-        return value == null ? null : hidden.mask(setting, value);
+            ConnectorSecrets secrets, String setting, @Nullable String value) {
+        return value == null ? null : secrets.mask(setting, value);
     }
 
-    private void tell(String connector, boolean isNew, List<Change> changes) {
+    private void report(String connector, boolean isNew, List<Change> changes) {
         if (as.isJson()) {
             var json = new LinkedHashMap<String, Object>();
             json.put("connector", connector);

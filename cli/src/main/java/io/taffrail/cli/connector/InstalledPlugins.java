@@ -17,7 +17,7 @@ record InstalledPlugins(List<Plugin> plugins) {
     private static final String SUFFIX = "Connector";
 
     /** The minimum similarity for a name to be suggested. */
-    private static final double LIKENESS_MIN = 0.4;
+    private static final double SIMILARITY_MIN = 0.4;
 
     /**
      * @param name the fully qualified class name
@@ -30,7 +30,7 @@ record InstalledPlugins(List<Plugin> plugins) {
         }
 
         /** A worker also accepts the simple class name, with or without the suffix Connector. */
-        boolean isCalled(String given) {
+        boolean hasName(String given) {
             String simple = simpleName();
             return given.equals(name)
                     || given.equals(simple)
@@ -63,11 +63,11 @@ record InstalledPlugins(List<Plugin> plugins) {
         if (given == null || given.isBlank()) {
             throw new CommandFailure("connector.class is required. " + remedy);
         }
-        if (plugins.stream().noneMatch(each -> each.isCalled(given))) {
+        if (plugins.stream().noneMatch(each -> each.hasName(given))) {
             String nearest =
                     plugins.stream()
-                            .filter(each -> likeness(each, given) >= LIKENESS_MIN)
-                            .max(Comparator.comparingDouble(each -> likeness(each, given)))
+                            .filter(each -> similarity(each, given) >= SIMILARITY_MIN)
+                            .max(Comparator.comparingDouble(each -> similarity(each, given)))
                             .map(each -> " Did you mean " + each.name() + "?")
                             .orElse("");
             throw new CommandFailure(
@@ -76,7 +76,7 @@ record InstalledPlugins(List<Plugin> plugins) {
     }
 
     /** The Dice coefficient of the two names' letter pairs, from 0 to 1. */
-    private static double likeness(Plugin plugin, String given) {
+    private static double similarity(Plugin plugin, String given) {
         Set<String> known = pairs(plugin.simpleName());
         Set<String> meant = pairs(given.substring(given.lastIndexOf('.') + 1));
         long common = known.stream().filter(meant::contains).count();

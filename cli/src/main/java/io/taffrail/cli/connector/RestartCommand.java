@@ -45,7 +45,7 @@ final class RestartCommand implements Callable<Integer> {
                 chosen(new Connectors(connect).status(name)).stream().map(Part::name).toList();
         if (planned.confirm(new Connectors(connect).plan("restart " + chosen, List.of(name)))
                 && !chosen.isEmpty()) {
-            connect.send("POST", Connectors.path(name) + way(), null);
+            connect.send("POST", Connectors.path(name) + restartPath(), null);
         }
         if (as.isJson()) {
             var json = new LinkedHashMap<String, Object>();
@@ -91,7 +91,7 @@ final class RestartCommand implements Callable<Integer> {
         return found;
     }
 
-    private String way() {
+    private String restartPath() {
         return task == null
                 ? "/restart?includeTasks=true&onlyFailed=" + onlyFailed
                 : "/tasks/" + task + "/restart";

@@ -29,7 +29,7 @@ final class ClusterSteps {
     private ClusterSteps() {}
 
     static StepResult controller(ListenerProbe peer) {
-        if (!peer.knows(ApiKeys.DESCRIBE_QUORUM)) {
+        if (!peer.supports(ApiKeys.DESCRIBE_QUORUM)) {
             return StepResult.skipped("controller", "this broker does not support DescribeQuorum");
         }
         String remedy =
@@ -43,50 +43,51 @@ final class ClusterSteps {
             var request =
                     new DescribeQuorumRequest.Builder(
                             DescribeQuorumRequest.singletonRequest(partition));
-            DescribeQuorumResponseData answer =
-                    ((DescribeQuorumResponse) peer.ask(request, ApiKeys.DESCRIBE_QUORUM)).data();
-            Errors error = Errors.forCode(answer.errorCode());
+            DescribeQuorumResponseData response =
+                    ((DescribeQuorumResponse) peer.send(request, ApiKeys.DESCRIBE_QUORUM)).data();
+            Errors error = Errors.forCode(response.errorCode());
             int leader =
-                    answer.topics().isEmpty()
+                    response.topics().isEmpty()
                             ? NO_LEADER
-                            : answer.topics().getFirst().partitions().getFirst().leaderId();
+                            : response.topics().getFirst().partitions().getFirst().leaderId();
             return error == Errors.NONE && leader != NO_LEADER
                     ? StepResult.ok("controller", "controller " + leader + " is active")
-                    : StepResult.wrong(
+                    : StepResult.failed(
                             "controller", "no controller is active: " + error.message(), remedy);
         } catch (IOException | RuntimeException e) {
-            return StepResult.wrong(
+            return StepResult.failed(
                     "controller", "no controller responded: " + e.getMessage(), remedy);
         }
     }
 
     static StepResult brokers(ListenerProbe peer) {
-        boolean doesTell =
-                peer.knows(ApiKeys.DESCRIBE_CLUSTER) && peer.version(ApiKeys.DESCRIBE_CLUSTER) >= 2;
-        if (!doesTell) {
+        boolean reportsFenced =
+                peer.supports(ApiKeys.DESCRIBE_CLUSTER)
+                        && peer.version(ApiKeys.DESCRIBE_CLUSTER) >= 2;
+        if (!reportsFenced) {
             return StepResult.skipped("brokers", "this broker does not report fenced brokers");
         }
         try {
             var data = new DescribeClusterRequestData().setIncludeFencedBrokers(true);
-            var answer =
+            var response =
                     (DescribeClusterResponse)
-                            peer.ask(
+                            peer.send(
                                     new DescribeClusterRequest.Builder(data),
                                     ApiKeys.DESCRIBE_CLUSTER);
             List<Integer> fenced =
-                    answer.data().brokers().stream()
+                    response.data().brokers().stream()
                             .filter(DescribeClusterBroker::isFenced)
                             .map(DescribeClusterBroker::brokerId)
                             .toList();
             return fenced.isEmpty()
                     ? StepResult.ok("brokers", "all are up")
-                    : StepResult.wrong(
+                    : StepResult.failed(
                             "brokers",
                             "down (fenced): " + fenced,
                             "Restart them, or check their logs for errors connecting"
                                     + " to a controller.");
         } catch (IOException | RuntimeException e) {
-            return StepResult.wrong(
+            return StepResult.failed(
                     "brokers",
                     "the DescribeCluster request failed: " + e.getMessage(),
                     "Check that broker's log.");
@@ -104,7 +105,7 @@ final class ClusterSteps {
                         .toList();
         return offline.isEmpty()
                 ? StepResult.ok("partitions", "all have a leader")
-                : StepResult.wrong(
+                : StepResult.failed(
                         "partitions",
                         "%d have no leader and are unavailable: %s%s"
                                 .formatted(
@@ -121,7 +122,7 @@ final class ClusterSteps {
             String cluster = gateway.get("/ui/v1/overview").path("clusterId").asString("");
             return StepResult.ok("http", gateway.url() + " is a gateway of cluster " + cluster);
         } catch (CommandFailure e) {
-            return StepResult.wrong(
+            return StepResult.failed(
                     "http",
                     String.valueOf(e.getMessage()),
                     "Kafka clients do not need HTTP, but REST, WebSocket and the dashboard do.");
@@ -137,7 +138,7 @@ final class ClusterSteps {
             long skewMs = theirsMs - nowMs;
             boolean isFar = Math.abs(skewMs) > SKEW_MS_MAX;
             return isFar
-                    ? StepResult.wrong(
+                    ? StepResult.failed(
                             "clock",
                             "the cluster's clock is %d s %s this machine's"
                                     .formatted(

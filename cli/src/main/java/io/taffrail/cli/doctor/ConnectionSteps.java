@@ -1,8 +1,8 @@
 package io.taffrail.cli.doctor;
 
+import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
-import io.taffrail.cli.command.SignIn;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -49,7 +49,7 @@ final class ConnectionSteps {
             return StepResult.ok(
                     "name", address.host() + " resolves to " + address.resolve().getHostAddress());
         } catch (UnknownHostException e) {
-            return StepResult.wrong(
+            return StepResult.failed(
                     "name",
                     "cannot resolve " + address.host(),
                     "Correct the address in -b, or add the host to DNS or /etc/hosts.");
@@ -60,7 +60,7 @@ final class ConnectionSteps {
         try (Socket _ = address.connect()) {
             return StepResult.ok("port", address + " accepts connections");
         } catch (IOException e) {
-            return StepResult.wrong(
+            return StepResult.failed(
                     "port",
                     "cannot connect to " + address + ": " + e.getMessage(),
                     "Check that the node is running on that port. "
@@ -72,18 +72,18 @@ final class ConnectionSteps {
 
     StepResult protocol() throws InterruptedException {
         try {
-            return switch (peer.greet()) {
+            return switch (peer.detectProtocol()) {
                 case KAFKA -> StepResult.ok("protocol", address + " is a Kafka listener");
                 case HTTP ->
-                        StepResult.wrong(
+                        StepResult.failed(
                                 "protocol",
                                 address + " is an HTTP listener, not a Kafka listener",
-                                kafkaBehind(address));
+                                kafkaPortRemedy(address));
                 case TLS -> {
                     isEncrypted = true;
-                    yield SignIn.present().isEncrypted()
+                    yield CommandConfig.current().isEncrypted()
                             ? StepResult.ok("protocol", address + " uses TLS")
-                            : StepResult.wrong(
+                            : StepResult.failed(
                                     "protocol",
                                     address
                                             + " requires TLS, but this command is not configured for TLS",
@@ -92,13 +92,13 @@ final class ConnectionSteps {
                                             + " secure` writes one to clients/client.properties.");
                 }
                 case SOMETHING_ELSE ->
-                        StepResult.wrong(
+                        StepResult.failed(
                                 "protocol",
                                 address + " is not a Kafka, HTTP or TLS listener",
                                 "Another program is using this port. " + UP_REMEDY);
             };
         } catch (IOException e) {
-            return StepResult.wrong("protocol", address + ": " + e.getMessage(), UP_REMEDY);
+            return StepResult.failed("protocol", address + ": " + e.getMessage(), UP_REMEDY);
         }
     }
 
@@ -106,7 +106,7 @@ final class ConnectionSteps {
      * The user gave the HTTP port instead of the Kafka port, so query that gateway for the correct
      * one.
      */
-    private static String kafkaBehind(Address http) throws InterruptedException {
+    private static String kafkaPortRemedy(Address http) throws InterruptedException {
         try {
             for (JsonNode broker :
                     GatewayClient.at("http://" + http).get("/ui/v1/nodes").path("brokers")) {
@@ -125,19 +125,19 @@ final class ConnectionSteps {
     }
 
     /** Whether the following steps need a client with TLS or authentication. */
-    boolean needsSignIn() {
-        return isEncrypted || SignIn.present().hasPasswordInPlainText();
+    boolean needsSecureClient() {
+        return isEncrypted || CommandConfig.current().hasPasswordInPlainText();
     }
 
     /** Authenticates as an ordinary client, and requests the list of brokers. */
-    static StepResult signIn(Admin admin) throws InterruptedException {
-        String who = SignIn.present().user().orElse("the client");
+    static StepResult authenticate(Admin admin) throws InterruptedException {
+        String who = CommandConfig.current().user().orElse("the client");
         try {
             int brokers = admin.describeCluster().nodes().get().size();
             return StepResult.ok("sign-in", who + " is authenticated; brokers: " + brokers);
         } catch (ExecutionException | KafkaException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            return StepResult.wrong(
+            return StepResult.failed(
                     "sign-in",
                     "authentication failed for " + who + ": " + cause.getMessage(),
                     "Check the user name, password and certificate in the"
@@ -145,26 +145,26 @@ final class ConnectionSteps {
         }
     }
 
-    StepResult told() {
+    StepResult fetchMetadata() {
         try {
             MetadataRequest.Builder everything = MetadataRequest.Builder.allTopics();
-            var answer = (MetadataResponse) peer.ask(everything, ApiKeys.METADATA);
-            metadata = answer;
-            return answer.data().brokers().isEmpty()
-                    ? StepResult.wrong(
+            var response = (MetadataResponse) peer.send(everything, ApiKeys.METADATA);
+            metadata = response;
+            return response.data().brokers().isEmpty()
+                    ? StepResult.failed(
                             "metadata",
-                            "cluster " + answer.clusterId() + " lists no brokers",
+                            "cluster " + response.clusterId() + " lists no brokers",
                             "All brokers are down, or none has a listener with this"
                                     + " name. See `taffrail broker list`.")
                     : StepResult.ok(
                             "metadata",
                             "cluster %s, brokers: %d, topics: %d"
                                     .formatted(
-                                            answer.clusterId(),
-                                            answer.data().brokers().size(),
-                                            answer.data().topics().size()));
+                                            response.clusterId(),
+                                            response.data().brokers().size(),
+                                            response.data().topics().size()));
         } catch (IOException | RuntimeException e) {
-            return StepResult.wrong(
+            return StepResult.failed(
                     "metadata",
                     "the metadata request to " + address + " failed: " + e.getMessage(),
                     "Check that broker's log. If it requires authentication, specify a"
@@ -181,22 +181,22 @@ final class ConnectionSteps {
     }
 
     private static StepResult listener(MetadataResponseBroker broker) {
-        var told = new Address(broker.host(), broker.port());
+        var advertised = new Address(broker.host(), broker.port());
         String step = "broker " + broker.nodeId();
-        try (Socket _ = told.connect()) {
-            return StepResult.ok(step, "accepts connections at " + told);
+        try (Socket _ = advertised.connect()) {
+            return StepResult.ok(step, "accepts connections at " + advertised);
         } catch (UnknownHostException e) {
-            return unreachable(step, told, "which cannot be resolved on this machine");
+            return unreachable(step, advertised, "which cannot be resolved on this machine");
         } catch (IOException e) {
             return unreachable(
-                    step, told, "which is unreachable from this machine: " + e.getMessage());
+                    step, advertised, "which is unreachable from this machine: " + e.getMessage());
         }
     }
 
-    private static StepResult unreachable(String step, Address told, String why) {
-        return StepResult.wrong(
+    private static StepResult unreachable(String step, Address advertised, String why) {
+        return StepResult.failed(
                 step,
-                "advertises " + told + ", " + why,
+                "advertises " + advertised + ", " + why,
                 "Advertise an address that this machine can reach: use `taffrail up"
                         + " --advertise HOST:PORT`, TAFFRAIL_ADVERTISE for the all-in-one image,"
                         + " or taffrail.broker.advertised-host (TAFFRAIL_BROKER_ADVERTISEDHOST)"

@@ -1,8 +1,8 @@
 package io.taffrail.cli.doctor;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.doctor.StepResult.Outcome;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
@@ -43,21 +43,21 @@ public final class DoctorCommand implements Callable<Integer> {
         for (String each : on.brokers().split(",")) {
             examine(new ConnectionSteps(Address.parse(each.strip()), gateway));
         }
-        tell(ClusterSteps.http(gateway));
-        tell(ClusterSteps.clock(gateway, Clock.systemUTC().millis()));
+        report(ClusterSteps.http(gateway));
+        report(ClusterSteps.clock(gateway, Clock.systemUTC().millis()));
         boolean isReachable =
                 findings.stream()
                         .noneMatch(each ->
                                 each.outcome() == Outcome.WRONG && !each.step().equals("http"));
         if (!write) {
-            tell(
+            report(
                     StepResult.skipped(
                             "record", "skipped; use --write to produce and consume a test record"));
         } else if (!isReachable) {
-            tell(StepResult.skipped("record", "skipped because of the failures above"));
+            report(StepResult.skipped("record", "skipped because of the failures above"));
         } else {
             try (Admin admin = on.admin()) {
-                tell(RecordTrial.run(admin, on.properties()));
+                report(RoundTripCheck.run(admin, on.properties()));
             }
         }
         return findings.stream().anyMatch(each -> each.outcome() == Outcome.WRONG) ? 1 : 0;
@@ -66,25 +66,27 @@ public final class DoctorCommand implements Callable<Integer> {
     /** A step runs only if the previous one succeeded. */
     private void examine(ConnectionSteps connection) throws InterruptedException {
         boolean isReached =
-                tell(connection.name()) && tell(connection.port()) && tell(connection.protocol());
-        if (isReached && connection.needsSignIn()) {
+                report(connection.name())
+                        && report(connection.port())
+                        && report(connection.protocol());
+        if (isReached && connection.needsSecureClient()) {
             try (Admin admin = on.admin()) {
-                tell(ConnectionSteps.signIn(admin));
+                report(ConnectionSteps.authenticate(admin));
             }
             return;
         }
-        boolean isAnswered = isReached && tell(connection.told());
+        boolean hasMetadata = isReached && report(connection.fetchMetadata());
         MetadataResponse metadata = connection.metadata();
-        if (!isAnswered || metadata == null) {
+        if (!hasMetadata || metadata == null) {
             return;
         }
-        connection.listeners().forEach(this::tell);
-        tell(ClusterSteps.controller(connection.peer()));
-        tell(ClusterSteps.brokers(connection.peer()));
-        tell(ClusterSteps.partitions(metadata));
+        connection.listeners().forEach(this::report);
+        report(ClusterSteps.controller(connection.peer()));
+        report(ClusterSteps.brokers(connection.peer()));
+        report(ClusterSteps.partitions(metadata));
     }
 
-    private boolean tell(StepResult finding) {
+    private boolean report(StepResult finding) {
         findings.add(finding);
         if (as.isJson()) {
             var line = new LinkedHashMap<String, @Nullable Object>();

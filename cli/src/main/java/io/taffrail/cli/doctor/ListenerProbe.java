@@ -29,7 +29,7 @@ import org.apache.kafka.common.requests.RequestHeader;
  */
 final class ListenerProbe {
 
-    private static final int ANSWER_BYTES_MAX = 64 << 20;
+    private static final int RESPONSE_BYTES_MAX = 64 << 20;
     private static final int CORRELATION = 1;
 
     private final Address address;
@@ -39,31 +39,31 @@ final class ListenerProbe {
         this.address = address;
     }
 
-    enum Speaks {
+    enum DetectedProtocol {
         KAFKA,
         HTTP,
         TLS,
         SOMETHING_ELSE
     }
 
-    /** Detects the protocol, and records the API versions for {@link #ask}. */
-    Speaks greet() throws IOException {
+    /** Detects the protocol, and records the API versions for {@link #send}. */
+    DetectedProtocol detectProtocol() throws IOException {
         try {
             var hello = new ApiVersionsRequest.Builder().build((short) 0);
-            ApiVersionsResponse answer = (ApiVersionsResponse) exchange(hello);
-            for (ApiVersion each : answer.data().apiKeys()) {
+            ApiVersionsResponse response = (ApiVersionsResponse) exchange(hello);
+            for (ApiVersion each : response.data().apiKeys()) {
                 versions.put(each.apiKey(), each.maxVersion());
             }
-            return Speaks.KAFKA;
+            return DetectedProtocol.KAFKA;
         } catch (IOException | RuntimeException notKafka) {
             if (isHttp()) {
-                return Speaks.HTTP;
+                return DetectedProtocol.HTTP;
             }
-            return isTls() ? Speaks.TLS : Speaks.SOMETHING_ELSE;
+            return isTls() ? DetectedProtocol.TLS : DetectedProtocol.SOMETHING_ELSE;
         }
     }
 
-    boolean knows(ApiKeys api) {
+    boolean supports(ApiKeys api) {
         return versions.containsKey(api.id);
     }
 
@@ -76,7 +76,7 @@ final class ListenerProbe {
     /**
      * @throws IOException if there is no valid Kafka response within the timeout
      */
-    AbstractResponse ask(AbstractRequest.Builder<?> request, ApiKeys api) throws IOException {
+    AbstractResponse send(AbstractRequest.Builder<?> request, ApiKeys api) throws IOException {
         return exchange(request.build(version(api)));
     }
 
@@ -92,7 +92,7 @@ final class ListenerProbe {
             out.flush();
             var in = new DataInputStream(socket.getInputStream());
             int length = in.readInt();
-            if (length < Integer.BYTES || length > ANSWER_BYTES_MAX) {
+            if (length < Integer.BYTES || length > RESPONSE_BYTES_MAX) {
                 throw new IOException("invalid Kafka response size of " + length + " bytes");
             }
             return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(length)), header);
@@ -118,7 +118,7 @@ final class ListenerProbe {
         try (Socket socket = address.connect();
                 SSLSocket secured =
                         (SSLSocket)
-                                trustingAnybody()
+                                trustAllContext()
                                         .getSocketFactory()
                                         .createSocket(
                                                 socket, address.host(), address.port(), true)) {
@@ -132,7 +132,7 @@ final class ListenerProbe {
     }
 
     /** Accepts every certificate, which is safe because nothing is sent after the handshake. */
-    private static SSLContext trustingAnybody() throws GeneralSecurityException {
+    private static SSLContext trustAllContext() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new TrustsAll()}, null);
         return context;

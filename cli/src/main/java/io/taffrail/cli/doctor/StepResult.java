@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one diagnostic step.
+ *
  * @param step what was checked
  * @param text the description of the result
  * @param remedy how to fix a failure, or null
@@ -31,7 +32,7 @@ record StepResult(String step, Outcome outcome, String text, @Nullable String re
         return new StepResult(step, Outcome.OK, text, null);
     }
 
-    static StepResult wrong(String step, String text, String remedy) {
+    static StepResult failed(String step, String text, String remedy) {
         return new StepResult(step, Outcome.WRONG, text, remedy);
     }
 

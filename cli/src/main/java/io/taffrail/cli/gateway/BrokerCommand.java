@@ -1,10 +1,10 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class BrokerCommand {
             description =
                     "List brokers with their state, leader and replica counts, and disk usage.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin Cluster on, @Mixin Output as) throws InterruptedException {
+    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
         GatewayClient gateway = on.gateway();
         List<Map<String, @Nullable Object>> brokers = new ArrayList<>();
         gateway.get("/ui/v1/nodes")
@@ -81,7 +81,7 @@ public final class BrokerCommand {
                     "Move partition leadership off a broker until the drain is ended with --end.",
             mixinStandardHelpOptions = true)
     int drain(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "BROKER", description = "The broker id.") int id,
             @Option(

@@ -1,8 +1,8 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public final class EventsCommand implements Callable<Integer> {
     private static final long FOLLOW_EVERY_MS = 1_000;
     private static final int PAGE = 100;
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
@@ -96,11 +96,11 @@ public final class EventsCommand implements Callable<Integer> {
     }
 
     /** The newest events before that index, newest first. */
-    private List<JsonNode> page(int many, long before) throws InterruptedException {
+    private List<JsonNode> page(int limit, long before) throws InterruptedException {
         List<JsonNode> events = new ArrayList<>();
         gateway.get(
                         "/ui/v1/events?limit=%d&type=%s&q=%s&before=%d"
-                                .formatted(many, encoded(type), encoded(query), before))
+                                .formatted(limit, encoded(type), encoded(query), before))
                 .path("items")
                 .forEach(events::add);
         return events;

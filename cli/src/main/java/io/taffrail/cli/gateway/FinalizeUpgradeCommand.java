@@ -1,10 +1,10 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class FinalizeUpgradeCommand implements Callable<Integer> {
 
     private static final String FEATURE = "taffrail.rules";
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     @Mixin private Output as = new Output();
     @Mixin private Planned planned = new Planned();
 

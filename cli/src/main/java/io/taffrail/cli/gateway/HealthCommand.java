@@ -1,9 +1,9 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class HealthCommand implements Callable<Integer> {
     private static final String OK = "ok";
     private static final String BAD = "bad";
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
@@ -69,8 +69,8 @@ public final class HealthCommand implements Callable<Integer> {
                                                 + risk.path("remedy").asString()));
             }
         }
-        boolean isWell = level.equals(OK) || (onlyBad && !level.equals(BAD));
-        return isWell ? 0 : 1;
+        boolean isHealthy = level.equals(OK) || (onlyBad && !level.equals(BAD));
+        return isHealthy ? 0 : 1;
     }
 
     /** Null if the gateway runs an earlier release, or cannot determine it. */

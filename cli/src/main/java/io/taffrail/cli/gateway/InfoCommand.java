@@ -1,8 +1,8 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true)
 public final class InfoCommand implements Callable<Integer> {
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 

@@ -1,11 +1,11 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.certificate.NodeCertificate;
-import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Times;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public final class InviteCommand implements Callable<Integer> {
 
     private static final Duration LIFETIME_MAX = Duration.ofDays(1);
 
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     @Mixin private Output as = new Output();
 
     @Option(
@@ -51,7 +51,7 @@ public final class InviteCommand implements Callable<Integer> {
                             + expires
                             + " exceeds the limit of 24h. Create the invitation when you need it.");
         }
-        if (SignIn.present().user().isEmpty() && !SignIn.present().hasCertificate()) {
+        if (CommandConfig.current().user().isEmpty() && !CommandConfig.current().hasCertificate()) {
             throw new CommandFailure(
                     "An invitation needs a super user's password or certificate in --command-config. An open cluster needs no invitation.");
         }

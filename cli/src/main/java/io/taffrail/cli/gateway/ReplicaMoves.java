@@ -1,10 +1,10 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +36,7 @@ final class ReplicaMoves {
     private static final Pattern RATE =
             Pattern.compile("(?i)(\\d{1,9}(?:\\.\\d+)?) ?([kmg]?)b?(/s)?");
 
-    @Mixin final Cluster on = new Cluster();
+    @Mixin final TargetCluster on = new TargetCluster();
     @Mixin final Output as = new Output();
     @Mixin final Planned planned = new Planned();
 
@@ -86,7 +86,7 @@ final class ReplicaMoves {
 
     /**
      * @param mayStart given the progress of a running rebalance, whether to start without waiting
-     * for it
+     *     for it
      * @param isDone given the progress, whether the operation is complete
      * @return whether it waited for completion
      */

@@ -1,10 +1,10 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class StrayCommand {
             name = "list",
             description = "List the log directories on brokers that belong to no replica.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin Cluster on, @Mixin Output as) throws InterruptedException {
+    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
         GatewayClient gateway = on.gateway();
         JsonNode list = gateway.send("GET", gateway.clusterPath() + "/stray-logs", null);
         List<JsonNode> logs = list.path("data").valueStream().toList();
@@ -53,7 +53,7 @@ public final class StrayCommand {
                             + " if it does not exist.",
             mixinStandardHelpOptions = true)
     int adopt(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(
                             index = "0",
@@ -130,7 +130,7 @@ public final class StrayCommand {
             description = "Delete a stray log and its records.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(index = "0", paramLabel = "BROKER", description = "The broker id.")
                     int broker,

@@ -1,10 +1,10 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ public final class TransactionCommand {
                             + " transactions in a topic.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Option(
                             names = "--state",
@@ -197,7 +197,7 @@ public final class TransactionCommand {
             description = "Show a transaction's producer, state, age, timeout and partitions.",
             mixinStandardHelpOptions = true)
     int describe(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "ID", description = "The transactional id.") String id)
             throws InterruptedException {
@@ -248,7 +248,7 @@ public final class TransactionCommand {
                             + " transaction in a partition.",
             mixinStandardHelpOptions = true)
     int abort(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "ID", arity = "0..1", description = "The transactional id.")
                     @Nullable String id,

@@ -1,10 +1,10 @@
 package io.taffrail.cli.gateway;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Times;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ public final class WebhookCommand {
 
     /** The arguments and options of a command for one webhook. */
     static final class Target {
-        @Mixin Cluster on = new Cluster();
+        @Mixin TargetCluster on = new TargetCluster();
         @Mixin Output as = new Output();
 
         @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
@@ -74,7 +74,7 @@ public final class WebhookCommand {
             description = "List webhooks with their states.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(
                             paramLabel = "TOPIC",

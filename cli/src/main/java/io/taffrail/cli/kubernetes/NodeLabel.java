@@ -49,7 +49,7 @@ public final class NodeLabel {
     /**
      * @return the label's value, or null if the node has no such label
      * @throws IOException if the API server is unreachable or rejects the request; the message says
-     * which permission to grant
+     *     which permission to grant
      */
     @Nullable String read(String node, String label) throws IOException, InterruptedException {
         HttpRequest request =

@@ -1,10 +1,10 @@
 package io.taffrail.cli.registry;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 final class DeleteCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
@@ -90,7 +90,7 @@ final class DeleteCommand implements Callable<Integer> {
     private void requireUnused(RegistryClient registry, List<JsonNode> versions)
             throws InterruptedException {
         for (JsonNode each : versions) {
-            List<String> users = registry.usersOf(subject, each.asInt());
+            List<String> users = registry.referencedBy(subject, each.asInt());
             if (!users.isEmpty()) {
                 throw new CommandFailure(
                         "%s version %s is referenced by %s. Delete the referencing schemas first."

@@ -1,9 +1,9 @@
 package io.taffrail.cli.registry;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import java.util.LinkedHashMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 final class GetCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
-    @Mixin private Cluster on = new Cluster();
+    @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 

@@ -33,6 +33,7 @@ final class RegistryClient {
 
     /**
      * All versions, including deleted ones, oldest first.
+     *
      * @throws CommandFailure if there are none
      */
     List<JsonNode> versions(String subject) throws InterruptedException {
@@ -90,7 +91,7 @@ final class RegistryClient {
     }
 
     /** The schemas that refer to that version, as {@code customer-value version 1}. */
-    List<String> usersOf(String subject, int version) throws InterruptedException {
+    List<String> referencedBy(String subject, int version) throws InterruptedException {
         List<String> users = new ArrayList<>();
         for (JsonNode id :
                 gateway.get(subjectPath(subject) + "/versions/" + version + "/referencedby")) {
@@ -106,7 +107,7 @@ final class RegistryClient {
     }
 
     /** The subject's version with an equivalent schema, if there is one. */
-    Optional<JsonNode> known(String subject, Map<String, Object> schema)
+    Optional<JsonNode> lookUp(String subject, Map<String, Object> schema)
             throws InterruptedException {
         return gateway.lookUp("POST", subjectPath(subject), schema);
     }
@@ -116,7 +117,7 @@ final class RegistryClient {
     }
 
     /** The registry's messages on why the schema violates the subject's compatibility level. */
-    List<String> objections(String subject, Map<String, Object> schema)
+    List<String> incompatibilities(String subject, Map<String, Object> schema)
             throws InterruptedException {
         String path = "/compatibility" + subjectPath(subject) + "/versions?verbose=true";
         return list(gateway.send("POST", path, schema).path("messages")).stream()
@@ -132,6 +133,7 @@ final class RegistryClient {
 
     /**
      * The effective compatibility level.
+     *
      * @param subject null for the registry's default
      */
     String level(@Nullable String subject) throws InterruptedException {

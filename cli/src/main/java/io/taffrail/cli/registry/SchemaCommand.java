@@ -1,9 +1,9 @@
 package io.taffrail.cli.registry;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.TargetCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
         name = "schema",
         description = "List, show, check, register and delete schemas, or infer one from records.",
         subcommands = {
-            DescribeCommand.class,
+            SchemaDescribeCommand.class,
             GetCommand.class,
             ConfigCommand.class,
             DeleteCommand.class
@@ -35,7 +35,7 @@ public final class SchemaCommand {
             description = "List subjects with their latest schema and compatibility level.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Option(names = "--deleted", description = "Include soft-deleted subjects.")
                     boolean deleted)
@@ -92,28 +92,29 @@ public final class SchemaCommand {
                     "Check whether a schema can be registered. Prints the reasons and"
                             + " exits with status 1 if it would be rejected.",
             mixinStandardHelpOptions = true)
-    int check(@Mixin Cluster on, @Mixin Output as, @Mixin GivenSchema given)
+    int check(@Mixin TargetCluster on, @Mixin Output as, @Mixin SchemaArguments given)
             throws IOException, InterruptedException {
         GatewayClient gateway = on.gateway();
-        Verdict verdict = Verdict.of(new RegistryClient(gateway), given.subject(), given.read());
+        SchemaCheckResult result =
+                SchemaCheckResult.of(new RegistryClient(gateway), given.subject(), given.read());
         if (as.isJson()) {
-            Output.json(System.out, verdict.json());
+            Output.json(System.out, result.json());
         } else {
-            System.out.println(verdict.isAccepted() ? accepted(verdict) : verdict.refusal());
+            System.out.println(result.isAccepted() ? accepted(result) : result.rejection());
         }
-        return verdict.isAccepted() ? 0 : 1;
+        return result.isAccepted() ? 0 : 1;
     }
 
-    private static String accepted(Verdict verdict) {
-        return verdict.known()
-                .map(known -> registered(verdict, known))
-                .orElse(verdict.subject() + " accepts this schema");
+    private static String accepted(SchemaCheckResult result) {
+        return result.known()
+                .map(known -> registered(result, known))
+                .orElse(result.subject() + " accepts this schema");
     }
 
-    private static String registered(Verdict verdict, JsonNode known) {
+    private static String registered(SchemaCheckResult result, JsonNode known) {
         return "%s already has this schema: version %s, id %s"
                 .formatted(
-                        verdict.subject(),
+                        result.subject(),
                         known.path("version").asString(""),
                         known.path("id").asString(""));
     }
@@ -123,45 +124,45 @@ public final class SchemaCommand {
             description = "Register a schema as the next version of a subject.",
             mixinStandardHelpOptions = true)
     int register(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin GivenSchema given,
+            @Mixin SchemaArguments given,
             @Option(names = "--dry-run", description = "Check the schema without registering it.")
                     boolean dryRun)
             throws IOException, InterruptedException {
         GatewayClient gateway = on.gateway();
         var registry = new RegistryClient(gateway);
         Map<String, Object> schema = given.read();
-        Verdict verdict = Verdict.of(registry, given.subject(), schema);
-        if (!verdict.isAccepted()) {
-            throw new CommandFailure(verdict.refusal());
+        SchemaCheckResult result = SchemaCheckResult.of(registry, given.subject(), schema);
+        if (!result.isAccepted()) {
+            throw new CommandFailure(result.rejection());
         }
-        JsonNode made = null;
-        if (verdict.known().isPresent()) {
-            made = verdict.known().get();
+        JsonNode registered = null;
+        if (result.known().isPresent()) {
+            registered = result.known().get();
         } else if (!dryRun) {
-            made = registry.register(given.subject(), schema);
+            registered = registry.register(given.subject(), schema);
         }
         if (as.isJson()) {
             var json = new LinkedHashMap<String, @Nullable Object>();
             json.put("subject", given.subject());
-            json.put("version", made == null ? null : made.path("version"));
-            json.put("id", made == null ? null : made.path("id"));
+            json.put("version", registered == null ? null : registered.path("version"));
+            json.put("id", registered == null ? null : registered.path("id"));
             json.put("type", schema.get("schemaType"));
-            json.put("new", verdict.known().isEmpty());
+            json.put("new", result.known().isEmpty());
             json.put("dry_run", dryRun);
             Output.json(System.out, json);
-        } else if (made == null) {
+        } else if (registered == null) {
             System.out.println("would register a new version of " + given.subject());
-        } else if (verdict.known().isPresent()) {
-            System.out.println(registered(verdict, made));
+        } else if (result.known().isPresent()) {
+            System.out.println(registered(result, registered));
         } else {
             System.out.println(
                     "registered %s version %s, id %s"
                             .formatted(
                                     given.subject(),
-                                    made.path("version").asString(""),
-                                    made.path("id").asString("")));
+                                    registered.path("version").asString(""),
+                                    registered.path("id").asString("")));
         }
         return 0;
     }
@@ -172,7 +173,7 @@ public final class SchemaCommand {
                     "Infer a schema from the latest records of a topic, without registering it.",
             mixinStandardHelpOptions = true)
     int infer(
-            @Mixin Cluster on,
+            @Mixin TargetCluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC", description = "The topic name.") String topic,
             @Option(
@@ -183,7 +184,7 @@ public final class SchemaCommand {
                     @Nullable String type)
             throws InterruptedException {
         GatewayClient gateway = on.gateway();
-        String query = type == null ? "" : "?type=" + Language.named(type);
+        String query = type == null ? "" : "?type=" + SchemaTypeDetector.named(type);
         JsonNode found =
                 gateway.get(
                         "/ui/v1/topics/"

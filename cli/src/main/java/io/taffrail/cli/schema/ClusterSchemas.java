@@ -1,11 +1,11 @@
 package io.taffrail.cli.schema;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.schema.Affinity;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.RecordName;
 import io.taffrail.schema.SchemaHeader;
+import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.InvalidSchema;
@@ -31,7 +31,7 @@ public final class ClusterSchemas {
 
     private static final String QUALIFIED = "?referenceFormat=qualified";
 
-    private final Cluster cluster;
+    private final TargetCluster cluster;
     private final Map<Integer, Optional<ParsedSchema>> byId = new HashMap<>();
     private final Map<UUID, Optional<ParsedSchema>> byGuid = new HashMap<>();
     private final Map<Use, Optional<Related>> byUse = new HashMap<>();
@@ -44,7 +44,7 @@ public final class ClusterSchemas {
     /** A schema and the id that prefixes its records. */
     public record Numbered(int id, ParsedSchema schema) {}
 
-    public ClusterSchemas(Cluster cluster) {
+    public ClusterSchemas(TargetCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -70,8 +70,8 @@ public final class ClusterSchemas {
 
     /** The schema whose id the key or value starts with, if it is related to the topic. */
     public Optional<ParsedSchema> byPrefix(String topic, boolean isKey, byte[] data) {
-        int id = RecordId.of(data, 0, data.length);
-        if (id == RecordId.NONE) {
+        int id = SchemaIdPrefix.of(data, 0, data.length);
+        if (id == SchemaIdPrefix.NONE) {
             return Optional.empty();
         }
         var use = new Use(topic, isKey, id);

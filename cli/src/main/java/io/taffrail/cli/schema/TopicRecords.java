@@ -2,14 +2,15 @@ package io.taffrail.cli.schema;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.schema.ClusterSchemas.Numbered;
-import io.taffrail.schema.RecordId;
-import io.taffrail.schema.format.GivenData;
-import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.SchemaIdPrefix;
+import io.taffrail.schema.format.InputEncoder;
+import io.taffrail.schema.format.SchemaViolation;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes keys and values with the schemas of a topic.
+ *
  * @param keys empty if keys have no schema
  * @param values empty if values have no schema
  * @param hasKeyVersions whether the topic is compacted and its key schema has several versions
@@ -55,15 +56,15 @@ public record TopicRecords(
             byte @Nullable [] data, Optional<Numbered> schema, String what) {
         if (data == null
                 || schema.isEmpty()
-                || RecordId.of(data, 0, data.length) != RecordId.NONE) {
+                || SchemaIdPrefix.of(data, 0, data.length) != SchemaIdPrefix.NONE) {
             return data;
         }
         Numbered with = schema.get();
         try {
-            byte[] record = new GivenData(with.schema()).encode(data, RecordId.SIZE_BYTES);
-            RecordId.put(record, with.id());
+            byte[] record = new InputEncoder(with.schema()).encode(data, SchemaIdPrefix.SIZE_BYTES);
+            SchemaIdPrefix.put(record, with.id());
             return record;
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             throw new CommandFailure(
                     what + " does not match schema " + with.id() + ": " + e.getMessage());
         }

@@ -69,15 +69,15 @@ public final class SecureCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var folder = new SecuredFolder(data.toAbsolutePath().normalize());
+        var directory = new SecuredDirectory(data.toAbsolutePath().normalize());
         if (isRenewal) {
-            renew(folder);
+            renew(directory);
             return 0;
         }
         String admin =
                 adminOption != null
                         ? adminOption
-                        : isReset ? folder.passwordReset().firstUser() : "admin";
+                        : isReset ? directory.passwordReset().firstUser() : "admin";
         if (!admin.matches("[A-Za-z0-9._@-]{1,100}")) {
             throw new CommandFailure(
                     ("--admin '%s' is not a valid user name. Use up to 100 letters,"
@@ -85,24 +85,24 @@ public final class SecureCommand implements Callable<Integer> {
                             .formatted(admin));
         }
         if (isReset) {
-            resetPassword(folder, admin);
+            resetPassword(directory, admin);
             return 0;
         }
-        folder.requireUnsecured();
+        directory.requireUnsecured();
         List<String> names = HostNames.of(hosts);
         if (dryRun) {
-            tellPlan(admin, names);
+            printPlan(admin, names);
             return 0;
         }
-        String password = Secrets.password();
+        String password = SecretGenerator.password();
         // Stage the files first, because a partial set would prevent the node from starting.
-        Path unfinished = folder.beginAnew();
+        Path staging = directory.createStagingDirectory();
         try {
-            folder.write(unfinished, NodeCertificate.make(unfinished, names), admin, password);
-            folder.finish(unfinished);
+            directory.write(staging, NodeCertificate.make(staging, names), admin, password);
+            directory.finish(staging);
         } finally {
-            if (Files.exists(unfinished)) {
-                SecuredFolder.delete(unfinished);
+            if (Files.exists(staging)) {
+                SecuredDirectory.delete(staging);
             }
         }
         if (as.isJson()) {
@@ -111,21 +111,21 @@ public final class SecureCommand implements Callable<Integer> {
                     Map.of(
                             "user", admin,
                             "password", password,
-                            "clients", folder.forClients().toString()));
+                            "clients", directory.clientConfig().toString()));
         } else {
-            System.out.print(folder.instructions(admin, password, names.getFirst()));
+            System.out.print(directory.instructions(admin, password, names.getFirst()));
         }
         return 0;
     }
 
-    private void renew(SecuredFolder folder) throws IOException, InterruptedException {
+    private void renew(SecuredDirectory directory) throws IOException, InterruptedException {
         if (isReset || adminOption != null) {
             throw new CommandFailure(
                     "--renew changes only the certificate. Remove --admin and --reset-password.");
         }
-        List<String> names = folder.namesWith(HostNames.checked(hosts));
+        List<String> names = directory.namesWith(HostNames.checked(hosts));
         if (!dryRun) {
-            folder.renew(names);
+            directory.renew(names);
         }
         if (as.isJson()) {
             Output.json(System.out, Map.of("names", names, "dry_run", dryRun));
@@ -136,12 +136,12 @@ public final class SecureCommand implements Callable<Integer> {
         }
     }
 
-    private void resetPassword(SecuredFolder folder, String admin) throws IOException {
+    private void resetPassword(SecuredDirectory directory, String admin) throws IOException {
         if (!hosts.isEmpty()) {
             throw new CommandFailure(
                     "--reset-password does not change the certificate. Remove --host.");
         }
-        PasswordReset reset = folder.passwordReset();
+        PasswordReset reset = directory.passwordReset();
         if (dryRun) {
             if (as.isJson()) {
                 Output.json(System.out, Map.of("user", admin, "dry_run", true));
@@ -150,9 +150,9 @@ public final class SecureCommand implements Callable<Integer> {
             }
             return;
         }
-        String password = Secrets.password();
+        String password = SecretGenerator.password();
         reset.request(admin, password);
-        folder.updateClients(admin, password);
+        directory.updateClients(admin, password);
         if (as.isJson()) {
             Output.json(System.out, Map.of("user", admin, "password", password));
         } else {
@@ -162,7 +162,7 @@ public final class SecureCommand implements Callable<Integer> {
         }
     }
 
-    private void tellPlan(String admin, List<String> names) {
+    private void printPlan(String admin, List<String> names) {
         if (as.isJson()) {
             Output.json(System.out, Map.of("user", admin, "names", names, "dry_run", true));
         } else {

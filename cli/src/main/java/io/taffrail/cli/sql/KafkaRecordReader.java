@@ -2,7 +2,7 @@ package io.taffrail.cli.sql;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.sql.RecordReader;
-import io.taffrail.sql.TopicRecord;
+import io.taffrail.sql.ScannedRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class KafkaRecordReader implements RecordReader {
 
     private static final Duration POLL = Duration.ofMillis(250);
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
     private final Consumer<byte[], byte[]> consumer;
     private final Queue<OffsetRange> left;
@@ -55,8 +55,8 @@ final class KafkaRecordReader implements RecordReader {
     }
 
     @Override
-    public List<TopicRecord> next() {
-        long lastNewsNs = System.nanoTime();
+    public List<ScannedRecord> next() {
+        long lastProgressNs = System.nanoTime();
         while (true) {
             OffsetRange now = range == null ? begin() : range;
             if (now == null) {
@@ -66,19 +66,19 @@ final class KafkaRecordReader implements RecordReader {
                 return List.of();
             }
             long before = consumer.position(now.partition());
-            List<TopicRecord> records = read(now);
+            List<ScannedRecord> records = read(now);
             long position = consumer.position(now.partition());
             if (position >= now.endOffset()) {
                 range = null;
             } else if (position > before) {
-                lastNewsNs = System.nanoTime();
-            } else if (System.nanoTime() - lastNewsNs > SILENCE_MAX.toNanos()) {
+                lastProgressNs = System.nanoTime();
+            } else if (System.nanoTime() - lastProgressNs > STALL_TIMEOUT.toNanos()) {
                 throw new CommandFailure(
                         ("No data from %s for %d s. Check whether it has a leader with"
                                         + " `taffrail topic describe %s`.")
                                 .formatted(
                                         now.partition(),
-                                        SILENCE_MAX.toSeconds(),
+                                        STALL_TIMEOUT.toSeconds(),
                                         now.partition().topic()));
             }
             if (!records.isEmpty()) {
@@ -98,7 +98,7 @@ final class KafkaRecordReader implements RecordReader {
         return next;
     }
 
-    private List<TopicRecord> read(OffsetRange now) {
+    private List<ScannedRecord> read(OffsetRange now) {
         ConsumerRecords<byte[], byte[]> polled;
         try {
             polled = consumer.poll(POLL);
@@ -106,7 +106,7 @@ final class KafkaRecordReader implements RecordReader {
             skipDeleted(now);
             return List.of();
         }
-        List<TopicRecord> records = new ArrayList<>(polled.count());
+        List<ScannedRecord> records = new ArrayList<>(polled.count());
         for (ConsumerRecord<byte[], byte[]> record : polled) {
             if (record.offset() < now.endOffset()) {
                 records.add(decoder.decode(record));

@@ -2,8 +2,8 @@ package io.taffrail.cli.sql;
 
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
+import io.taffrail.sql.ScannedRecord;
 import io.taffrail.sql.TopicLog;
-import io.taffrail.sql.TopicRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -27,7 +27,7 @@ record KafkaTopicLog(
     private static final long PIECE_RECORDS = 250_000;
 
     @Override
-    public List<TopicRecord> newest() {
+    public List<ScannedRecord> newest() {
         return sample.stream().map(sampleDecoder.get()::decode).toList();
     }
 

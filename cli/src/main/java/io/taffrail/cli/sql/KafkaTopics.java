@@ -1,13 +1,13 @@
 package io.taffrail.cli.sql;
 
-import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
-import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.schema.SchemaDecoder;
 import io.taffrail.schema.format.TypeDescription;
+import io.taffrail.sql.ReadableTopics;
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.TopicLog;
-import io.taffrail.sql.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads topics over Kafka's protocol, up to the records that are committed when a topic is opened.
  */
-public final class KafkaTopics implements Topics {
+public final class KafkaTopics implements ReadableTopics {
 
     /** The number of newest records from which a topic's columns are inferred. */
     private static final int SAMPLE_RECORDS = 1_000;
@@ -46,27 +46,27 @@ public final class KafkaTopics implements Topics {
     /** Each thread holds up to two fetch responses in memory, plus their decompressed records. */
     private static final int FETCH_BYTES = 4 << 20;
 
-    private final Cluster cluster;
-    private final Supplier<ShownRecords> shown;
-    private final ReadBounds bounds;
+    private final TargetCluster cluster;
+    private final Supplier<SchemaDecoder> decoders;
+    private final ReadLimits limits;
     private final ReadProgress progress;
     private final java.util.function.Consumer<String> notes;
     private @Nullable Set<String> names;
     private volatile boolean isStopped;
 
     /**
-     * @param shown supplies one schema decoder per thread
+     * @param decoders supplies one schema decoder per thread
      * @param notes receives a message about records that are not read
      */
     public KafkaTopics(
-            Cluster cluster,
-            Supplier<ShownRecords> shown,
-            ReadBounds bounds,
+            TargetCluster cluster,
+            Supplier<SchemaDecoder> decoders,
+            ReadLimits limits,
             ReadProgress progress,
             java.util.function.Consumer<String> notes) {
         this.cluster = cluster;
-        this.shown = shown;
-        this.bounds = bounds;
+        this.decoders = decoders;
+        this.limits = limits;
         this.progress = progress;
         this.notes = notes;
     }
@@ -106,7 +106,7 @@ public final class KafkaTopics implements Topics {
             consumer.assign(partitions);
             List<OffsetRange> all = ranges(consumer, partitions, sinceMs);
             List<OffsetRange> read =
-                    bounds.recordsMax() == 0 ? all : OffsetRange.newest(all, bounds.recordsMax());
+                    limits.recordsMax() == 0 ? all : OffsetRange.newest(all, limits.recordsMax());
             if (OffsetRange.records(read) < OffsetRange.records(all)) {
                 notes.accept(
                         ("Reading the newest %,d of %,d records of %s. Use"
@@ -118,14 +118,14 @@ public final class KafkaTopics implements Topics {
             }
             return new KafkaTopicLog(
                     newest(consumer, partitions),
-                    () -> new RecordDecoder(shown.get(), RecordParts.VALUE),
+                    () -> new RecordDecoder(decoders.get(), RecordParts.VALUE),
                     () -> valueType(topic),
                     read,
                     (left, parts) ->
                             new KafkaRecordReader(
                                     consumer("none"),
                                     left,
-                                    new RecordDecoder(shown.get(), parts),
+                                    new RecordDecoder(decoders.get(), parts),
                                     progress,
                                     () -> isStopped,
                                     () -> requireSame(topic, id),
@@ -155,7 +155,7 @@ public final class KafkaTopics implements Topics {
     private Optional<String> valueType(String topic) {
         try {
             return cluster.findGateway()
-                    .flatMap(_ -> shown.get().schemas().latest(topic + "-value"))
+                    .flatMap(_ -> decoders.get().schemas().latest(topic + "-value"))
                     .map(latest -> TypeDescription.of(latest.schema()));
         } catch (CommandFailure e) {
             notes.accept(
@@ -167,8 +167,8 @@ public final class KafkaTopics implements Topics {
 
     private List<OffsetRange> ranges(
             Consumer<?, ?> consumer, Set<TopicPartition> partitions, OptionalLong sinceMs) {
-        Map<TopicPartition, Long> starts = bounds.from().find(consumer, partitions);
-        Map<TopicPartition, Long> ends = bounds.to().find(consumer, partitions);
+        Map<TopicPartition, Long> starts = limits.from().find(consumer, partitions);
+        Map<TopicPartition, Long> ends = limits.to().find(consumer, partitions);
         Map<TopicPartition, OffsetAndTimestamp> wanted = new HashMap<>();
         if (sinceMs.isPresent()) {
             Map<TopicPartition, Long> times = new HashMap<>();

@@ -20,7 +20,7 @@ public final class MemoryShare {
     /**
      * By default a query gets a quarter of the machine's memory, because other work runs there too.
      */
-    private static final int OF_MACHINE = 4;
+    private static final int MACHINE_MEMORY_DIVISOR = 4;
 
     private MemoryShare() {}
 
@@ -30,7 +30,10 @@ public final class MemoryShare {
      */
     public static long engineBytes(@Nullable String given, long machineBytes, long heapBytes) {
         long needed = heapBytes + UNCOUNTED_BYTES + ENGINE_BYTES_MIN;
-        long all = given == null ? Math.max(needed, machineBytes / OF_MACHINE) : bytes(given);
+        long all =
+                given == null
+                        ? Math.max(needed, machineBytes / MACHINE_MEMORY_DIVISOR)
+                        : bytes(given);
         if (all < needed) {
             throw new CommandFailure(
                     "--memory %s is too low. A query requires at least %dm."

@@ -17,6 +17,7 @@ record OffsetRange(TopicPartition partition, long startOffset, long endOffset) {
 
     /**
      * The newest records of all ranges. Each range keeps the same fraction.
+     *
      * @param recordsMax the total number of records to keep
      */
     static List<OffsetRange> newest(List<OffsetRange> ranges, long recordsMax) {

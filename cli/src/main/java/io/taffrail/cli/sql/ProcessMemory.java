@@ -18,20 +18,20 @@ public final class ProcessMemory {
     /** Stacks, classes and compiled code reserve memory that is mostly unused. */
     private static final long RESERVED_BYTES = 512L << 20;
 
-    private static volatile boolean isOwn;
+    private static volatile boolean isDedicated;
 
     private ProcessMemory() {}
 
     /** Declares that this process runs only one command. Otherwise no limit is set. */
-    public static void own() {
-        isOwn = true;
+    public static void markAsDedicated() {
+        isDedicated = true;
     }
 
     /**
      * @param usedBytes the maximum memory that the process should use
      */
     public static void limit(long usedBytes) {
-        if (!isOwn) {
+        if (!isDedicated) {
             return;
         }
         Linker linker = Linker.nativeLinker();

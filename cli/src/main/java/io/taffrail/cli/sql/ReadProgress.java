@@ -14,13 +14,13 @@ public final class ReadProgress implements AutoCloseable {
 
     private static final int UPDATE_MS = 250;
 
-    private final boolean isWatched = Terminal.isStandardError();
+    private final boolean isTerminal = Terminal.isStandardError();
     private volatile @Nullable ProgressBar bar;
     private boolean isClosed;
 
     /** Adds to the number of records that will be read. */
     synchronized void expect(long records) {
-        if (!isWatched || isClosed) {
+        if (!isTerminal || isClosed) {
             return;
         }
         ProgressBar shown = bar;

@@ -1,9 +1,9 @@
 package io.taffrail.cli.sql;
 
-import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.cli.schema.SchemaDecoder;
 import io.taffrail.schema.format.RecordTypes;
 import io.taffrail.sql.RecordParts;
-import io.taffrail.sql.TopicRecord;
+import io.taffrail.sql.ScannedRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -13,38 +13,38 @@ import org.jspecify.annotations.Nullable;
 /** Decodes the parts of records that a scan uses. Not thread-safe. */
 final class RecordDecoder {
 
-    private final ShownRecords shown;
+    private final SchemaDecoder decoder;
     private final RecordParts parts;
     private final RecordTypes types = new RecordTypes();
 
-    RecordDecoder(ShownRecords shown, RecordParts parts) {
-        this.shown = shown;
+    RecordDecoder(SchemaDecoder decoder, RecordParts parts) {
+        this.decoder = decoder;
         this.parts = parts;
     }
 
-    TopicRecord decode(ConsumerRecord<byte[], byte[]> record) {
-        byte[] value = parts.hasValue() ? shown.show(record, false) : null;
-        return new TopicRecord(
+    ScannedRecord decode(ConsumerRecord<byte[], byte[]> record) {
+        byte[] value = parts.hasValue() ? decoder.decode(record, false) : null;
+        return new ScannedRecord(
                 record.partition(),
                 record.offset(),
                 record.timestamp(),
-                parts.hasKey() ? shown.show(record, true) : null,
+                parts.hasKey() ? decoder.decode(record, true) : null,
                 value,
                 value == null || value == record.value() ? null : valueType(record),
                 headers(record));
     }
 
     private @Nullable String valueType(ConsumerRecord<byte[], byte[]> record) {
-        return shown.schema(record, false)
-                .map(schema -> types.of(schema, ShownRecords.valueAfterId(record)))
+        return decoder.schema(record, false)
+                .map(schema -> types.of(schema, SchemaDecoder.valueAfterId(record)))
                 .orElse(null);
     }
 
-    private static List<TopicRecord.Header> headers(ConsumerRecord<?, ?> record) {
-        List<TopicRecord.Header> headers = List.of();
+    private static List<ScannedRecord.Header> headers(ConsumerRecord<?, ?> record) {
+        List<ScannedRecord.Header> headers = List.of();
         for (Header header : record.headers()) {
             headers = headers.isEmpty() ? new ArrayList<>() : headers;
-            headers.add(new TopicRecord.Header(header.key(), header.value()));
+            headers.add(new ScannedRecord.Header(header.key(), header.value()));
         }
         return headers;
     }

@@ -26,7 +26,7 @@ class ClientCertificateTest {
 
     @AfterEach
     void reset() {
-        SignIn.read(Optional.empty());
+        CommandConfig.read(Optional.empty());
     }
 
     @Test
@@ -45,11 +45,11 @@ class ClientCertificateTest {
                                         directory.resolve("client.pem"), certificate.node()),
                                 Files.writeString(
                                         directory.resolve("ca.pem"), certificate.authority()));
-        SignIn.read(
+        CommandConfig.read(
                 Optional.of(Files.writeString(directory.resolve("client.properties"), settings)));
-        assertThat(SignIn.present().hasCertificate()).isTrue();
+        assertThat(CommandConfig.current().hasCertificate()).isTrue();
         HttpClient.Builder builder = HttpClient.newBuilder();
-        SignIn.present().prepare(builder);
+        CommandConfig.current().configureTls(builder);
 
         var server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         try (HttpClient client = builder.build()) {

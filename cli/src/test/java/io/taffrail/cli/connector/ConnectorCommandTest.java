@@ -176,10 +176,10 @@ class ConnectorCommandTest {
                  {"definition":{"name":"file","type":"STRING"},"value":{"name":"file","value":null,"errors":[]}},
                  {"definition":{"name":"topic","type":"STRING"},"value":{"name":"topic","value":null,"errors":["Missing required configuration"]}}]}
                 """);
-        Captured refused = run("create", "new", "-c", "connector.class=FileStreamSource");
+        Captured rejected = run("create", "new", "-c", "connector.class=FileStreamSource");
 
-        assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.output().lines())
+        assertThat(rejected.exitCode()).isEqualTo(1);
+        assertThat(rejected.output().lines())
                 .containsExactly(
                         "SETTING  ERROR",
                         "topic    Missing required configuration",

@@ -17,14 +17,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class RecordedWorker implements AutoCloseable {
 
     private final HttpServer server;
-    private final Map<String, String> answers = new ConcurrentHashMap<>();
+    private final Map<String, String> responses = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger rebalancing = new AtomicInteger();
     private volatile boolean isSilent;
 
     RecordedWorker() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -35,8 +35,8 @@ final class RecordedWorker implements AutoCloseable {
     /**
      * @param request such as {@code GET /connectors/orders/status}
      */
-    RecordedWorker knows(String request, String answer) {
-        answers.put(request, answer);
+    RecordedWorker knows(String request, String response) {
+        responses.put(request, response);
         return this;
     }
 
@@ -57,7 +57,7 @@ final class RecordedWorker implements AutoCloseable {
                 .toList();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         if (isSilent) {
             exchange.close();
             return;
@@ -70,7 +70,7 @@ final class RecordedWorker implements AutoCloseable {
             return;
         }
         requests.add((request + " " + body).strip());
-        String known = answers.get(request);
+        String known = responses.get(request);
         if (known == null && exchange.getRequestMethod().equals("GET")) {
             send(exchange, 404, error(404, "Connector not found"));
         } else {
@@ -82,8 +82,9 @@ final class RecordedWorker implements AutoCloseable {
         return "{\"error_code\":%d,\"message\":\"%s\"}".formatted(code, message);
     }
 
-    private static void send(HttpExchange exchange, int status, String answer) throws IOException {
-        byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
+    private static void send(HttpExchange exchange, int status, String response)
+            throws IOException {
+        byte[] bytes = response.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);

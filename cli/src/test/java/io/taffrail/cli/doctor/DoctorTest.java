@@ -159,8 +159,8 @@ class DoctorTest {
 
     private static HttpServer gateway(long timeMs) throws Exception {
         var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        answer(server, "/ui/v1/overview", "{\"clusterId\":\"c\",\"timeMs\":" + timeMs + "}");
-        answer(
+        respond(server, "/ui/v1/overview", "{\"clusterId\":\"c\",\"timeMs\":" + timeMs + "}");
+        respond(
                 server,
                 "/ui/v1/nodes",
                 "{\"brokers\":{\"1\":{\"host\":\"kafka.example\",\"port\":9192}}}");
@@ -168,7 +168,7 @@ class DoctorTest {
         return server;
     }
 
-    private static void answer(HttpServer server, String path, String json) {
+    private static void respond(HttpServer server, String path, String json) {
         server.createContext(
                 path,
                 exchange -> {
@@ -185,7 +185,7 @@ class DoctorTest {
         while (!secured.isClosed()) {
             try (var client = (SSLSocket) secured.accept()) {
                 client.startHandshake();
-            } catch (Exception refused) {
+            } catch (Exception rejected) {
                 // Accept the next connection, until the listener is closed.
             }
         }
@@ -203,14 +203,14 @@ class DoctorTest {
 
     private static ScriptedBroker broker(
             String host, int port, int leader, Errors quorum, boolean hasTrouble) throws Exception {
-        Function<ApiKeys, ApiMessage> answers =
+        Function<ApiKeys, ApiMessage> responses =
                 api ->
                         switch (api) {
                             case METADATA -> metadata(host, port, hasTrouble);
                             case DESCRIBE_QUORUM -> quorum(leader, quorum);
                             default -> cluster(hasTrouble);
                         };
-        return new ScriptedBroker(answers);
+        return new ScriptedBroker(responses);
     }
 
     private static ApiMessage metadata(String host, int port, boolean hasTrouble) {

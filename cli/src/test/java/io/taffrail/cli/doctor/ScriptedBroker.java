@@ -21,11 +21,11 @@ import org.apache.kafka.common.requests.RequestHeader;
 final class ScriptedBroker implements AutoCloseable {
 
     private final ServerSocket listening;
-    private final Function<ApiKeys, ApiMessage> answers;
+    private final Function<ApiKeys, ApiMessage> responses;
 
-    ScriptedBroker(Function<ApiKeys, ApiMessage> answers) throws IOException {
+    ScriptedBroker(Function<ApiKeys, ApiMessage> responses) throws IOException {
         this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        this.answers = answers;
+        this.responses = responses;
         Thread.ofVirtual().start(this::serve);
     }
 
@@ -40,23 +40,23 @@ final class ScriptedBroker implements AutoCloseable {
     private void serve() {
         while (!listening.isClosed()) {
             try (Socket client = listening.accept()) {
-                answer(client);
+                respond(client);
             } catch (IOException | RuntimeException e) {
                 // Continue with the next connection. A closed listener ends the loop.
             }
         }
     }
 
-    private void answer(Socket client) throws IOException {
+    private void respond(Socket client) throws IOException {
         var in = new DataInputStream(client.getInputStream());
         RequestHeader header = RequestHeader.parse(ByteBuffer.wrap(in.readNBytes(in.readInt())));
-        ApiMessage answer =
+        ApiMessage response =
                 header.apiKey() == ApiKeys.API_VERSIONS
                         ? versions()
-                        : answers.apply(header.apiKey());
+                        : responses.apply(header.apiKey());
         var head = new ResponseHeaderData().setCorrelationId(header.correlationId());
         ByteBuffer headBytes = bytes(head, header.toResponseHeader().headerVersion());
-        ByteBuffer bodyBytes = bytes(answer, header.apiVersion());
+        ByteBuffer bodyBytes = bytes(response, header.apiVersion());
         var out = new DataOutputStream(client.getOutputStream());
         out.writeInt(headBytes.remaining() + bodyBytes.remaining());
         out.write(headBytes.array(), 0, headBytes.remaining());

@@ -56,15 +56,15 @@ class SchemaTextTest {
                 "a.json  | {\"type\":                                    | JSON"
             })
     void theSchemaTypeIsDetectedFromNameAndContent(String file, String text, SchemaType expected) {
-        assertThat(Language.of(file, text)).isEqualTo(expected);
+        assertThat(SchemaTypeDetector.of(file, text)).isEqualTo(expected);
     }
 
     @Test
-    void anInvalidArgumentIsNamed(@TempDir Path folder) throws Exception {
-        Path empty = Files.writeString(folder.resolve("empty.avsc"), "\r\n");
-        Path schema = Files.writeString(folder.resolve("a.avsc"), "\"int\"");
+    void anInvalidArgumentIsNamed(@TempDir Path directory) throws Exception {
+        Path empty = Files.writeString(directory.resolve("empty.avsc"), "\r\n");
+        Path schema = Files.writeString(directory.resolve("a.avsc"), "\"int\"");
         assertThat(check("none.avsc")).contains("File none.avsc does not exist");
-        assertThat(check(folder.toString())).contains("is a directory");
+        assertThat(check(directory.toString())).contains("is a directory");
         assertThat(check(empty.toString())).contains("is empty");
         assertThat(check(schema.toString(), "--type", "xml"))
                 .contains("Unknown --type xml. Use avro, json or protobuf");

@@ -68,7 +68,7 @@ class SecureCommandTest {
         run();
         String before = Files.readString(data.resolve("clients/client.properties"));
 
-        assertThatThrownBy(() -> new SecuredFolder(data).requireUnsecured())
+        assertThatThrownBy(() -> new SecuredDirectory(data).requireUnsecured())
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("is already secured");
         assertThat(run()).isNotZero();

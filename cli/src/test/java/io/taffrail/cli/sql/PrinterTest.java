@@ -2,7 +2,7 @@ package io.taffrail.cli.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.sql.JsonText;
+import io.taffrail.sql.RawJsonValue;
 import io.taffrail.sql.ResultSink.ResultColumn;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -26,7 +26,7 @@ class PrinterTest {
         ResultPrinter result = printer.apply(out);
         result.columns(COLUMNS);
         result.row(Arrays.asList("a, \"b\"", 5L, null));
-        result.row(Arrays.asList(new JsonText("{\"x\":1.10}"), 12_000L, 0.5));
+        result.row(Arrays.asList(new RawJsonValue("{\"x\":1.10}"), 12_000L, 0.5));
         result.end();
         return bytes.toString(StandardCharsets.UTF_8);
     }

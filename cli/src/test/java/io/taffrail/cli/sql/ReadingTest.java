@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.cli.schema.ClusterSchemas;
-import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.cli.schema.SchemaDecoder;
 import io.taffrail.sql.RecordParts;
-import io.taffrail.sql.TopicRecord;
+import io.taffrail.sql.ScannedRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ class ReadingTest {
                 () -> consumer.addRecord(new ConsumerRecord<>("t", 0, 8, null, null)));
         List<String> notes = new ArrayList<>();
         var decoder =
-                new RecordDecoder(new ShownRecords(new ClusterSchemas(null)), RecordParts.VALUE);
+                new RecordDecoder(new SchemaDecoder(new ClusterSchemas(null)), RecordParts.VALUE);
 
         try (var reader =
                 new KafkaRecordReader(
@@ -74,7 +74,7 @@ class ReadingTest {
                         () -> false,
                         () -> {},
                         notes::add)) {
-            assertThat(reader.next()).extracting(TopicRecord::offset).containsExactly(8L);
+            assertThat(reader.next()).extracting(ScannedRecord::offset).containsExactly(8L);
             assertThat(reader.next()).isEmpty();
         }
         assertThat(notes).singleElement().asString().contains("Offsets 0 to 7 were deleted");

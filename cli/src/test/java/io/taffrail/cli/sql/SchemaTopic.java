@@ -8,13 +8,13 @@ import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
 import io.taffrail.schema.format.TypeDescription;
 import io.taffrail.sql.EngineLimits;
+import io.taffrail.sql.ReadableTopics;
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
 import io.taffrail.sql.ResultSink;
+import io.taffrail.sql.ScannedRecord;
 import io.taffrail.sql.SqlEngine;
 import io.taffrail.sql.TopicLog;
-import io.taffrail.sql.TopicRecord;
-import io.taffrail.sql.Topics;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,11 +28,11 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
 /** The topic {@code t} in memory. Its values pass through the codec of the newest schema. */
-final class SchemaTopic implements Topics {
+final class SchemaTopic implements ReadableTopics {
 
     private static final int BATCH_RECORDS = 100;
 
-    private final List<TopicRecord> records = new ArrayList<>();
+    private final List<ScannedRecord> records = new ArrayList<>();
     private final RecordTypes types = new RecordTypes();
     private ParsedSchema schema;
     private String valueType;
@@ -76,7 +76,7 @@ final class SchemaTopic implements Topics {
                         ? stored
                         : schema.codec().decode(stored, 0, stored.length, Unions.PLAIN);
         records.add(
-                new TopicRecord(
+                new ScannedRecord(
                         0,
                         records.size(),
                         timestampMs,
@@ -103,13 +103,13 @@ final class SchemaTopic implements Topics {
     @Override
     public TopicLog open(String topic, OptionalLong sinceMs) {
         long fromMs = isPushingDown ? sinceMs.orElse(0) : 0;
-        List<TopicRecord> read =
+        List<ScannedRecord> read =
                 records.stream().dropWhile(each -> each.timestampMs() < fromMs).toList();
         skipped += records.size() - read.size();
         return new Log(records, hasSubject ? valueType : null, read);
     }
 
-    private record Log(List<TopicRecord> newest, String valueType, List<TopicRecord> read)
+    private record Log(List<ScannedRecord> newest, String valueType, List<ScannedRecord> read)
             implements TopicLog {
 
         @Override
@@ -119,7 +119,7 @@ final class SchemaTopic implements Topics {
 
         @Override
         public Supplier<RecordReader> scan(RecordParts parts) {
-            Queue<List<TopicRecord>> left =
+            Queue<List<ScannedRecord>> left =
                     new ConcurrentLinkedQueue<>(
                             read.stream()
                                     .map(each -> parts.hasValue() ? each : withoutValue(each))
@@ -128,17 +128,17 @@ final class SchemaTopic implements Topics {
             return () -> new Reader(left);
         }
 
-        private static TopicRecord withoutValue(TopicRecord record) {
-            return new TopicRecord(
+        private static ScannedRecord withoutValue(ScannedRecord record) {
+            return new ScannedRecord(
                     0, record.offset(), record.timestampMs(), null, null, null, List.of());
         }
     }
 
-    private record Reader(Queue<List<TopicRecord>> left) implements RecordReader {
+    private record Reader(Queue<List<ScannedRecord>> left) implements RecordReader {
 
         @Override
-        public List<TopicRecord> next() {
-            List<TopicRecord> batch = left.poll();
+        public List<ScannedRecord> next() {
+            List<ScannedRecord> batch = left.poll();
             return batch == null ? List.of() : batch;
         }
 

@@ -24,7 +24,7 @@ import java.util.List;
  */
 public final class Exposition {
 
-    private static final long NOT_SAID = 0;
+    private static final long NO_CREATED_TIMESTAMP = 0;
 
     private final List<Metric> metrics = new ArrayList<>();
 
@@ -36,6 +36,7 @@ public final class Exposition {
 
     /**
      * Adds a gauge.
+     *
      * @param name the exposed name
      * @param help one sentence
      */
@@ -47,6 +48,7 @@ public final class Exposition {
 
     /**
      * Adds a counter, which never decreases during the life of the process.
+     *
      * @param name the exposed name, without the {@code _total} suffix
      * @param help one sentence
      */
@@ -58,6 +60,7 @@ public final class Exposition {
 
     /**
      * Adds a summary: a count and a sum.
+     *
      * @param name the exposed name, without {@code _count} and {@code _sum}
      * @param help one sentence
      */
@@ -88,9 +91,10 @@ public final class Exposition {
 
         /**
          * Adds a series.
+         *
          * @param labels alternating names and values
          */
-        public Gauge is(double value, String... labels) {
+        public Gauge add(double value, String... labels) {
             points.add(new GaugeDataPointSnapshot(value, Labels.of(labels), null));
             return this;
         }
@@ -118,10 +122,13 @@ public final class Exposition {
 
         /**
          * Adds a series.
+         *
          * @param labels alternating names and values
          */
-        public Counter is(double value, String... labels) {
-            points.add(new CounterDataPointSnapshot(value, Labels.of(labels), null, NOT_SAID));
+        public Counter add(double value, String... labels) {
+            points.add(
+                    new CounterDataPointSnapshot(
+                            value, Labels.of(labels), null, NO_CREATED_TIMESTAMP));
             return this;
         }
 
@@ -148,9 +155,10 @@ public final class Exposition {
 
         /**
          * Adds a series.
+         *
          * @param labels alternating names and values
          */
-        public Summary is(long count, double sum, String... labels) {
+        public Summary add(long count, double sum, String... labels) {
             points.add(
                     new SummaryDataPointSnapshot(
                             count,
@@ -158,7 +166,7 @@ public final class Exposition {
                             Quantiles.EMPTY,
                             Labels.of(labels),
                             Exemplars.EMPTY,
-                            NOT_SAID));
+                            NO_CREATED_TIMESTAMP));
             return this;
         }
 

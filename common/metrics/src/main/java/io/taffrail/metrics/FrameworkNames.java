@@ -18,9 +18,9 @@ public final class FrameworkNames implements MeterFilter {
      * Dropped: metrics in milliseconds or nanoseconds, and those of HTTP sessions, which Taffrail
      * does not use.
      */
-    private static final Set<String> LEFT_OUT = Set.of("jvm.compilation.time", "process.cpu.time");
+    private static final Set<String> DROPPED = Set.of("jvm.compilation.time", "process.cpu.time");
 
-    private static final String LEFT_OUT_PREFIX = "tomcat.sessions.";
+    private static final String DROPPED_PREFIX = "tomcat.sessions.";
 
     private static final Map<String, String> RENAMED = Map.of("system.cpu.count", "system.cpus");
 
@@ -33,9 +33,9 @@ public final class FrameworkNames implements MeterFilter {
 
     @Override
     public MeterFilterReply accept(Meter.Id id) {
-        boolean isLeftOut =
-                LEFT_OUT.contains(id.getName()) || id.getName().startsWith(LEFT_OUT_PREFIX);
-        return isLeftOut ? MeterFilterReply.DENY : MeterFilterReply.NEUTRAL;
+        boolean isDropped =
+                DROPPED.contains(id.getName()) || id.getName().startsWith(DROPPED_PREFIX);
+        return isDropped ? MeterFilterReply.DENY : MeterFilterReply.NEUTRAL;
     }
 
     @Override

@@ -22,8 +22,8 @@ public final class RequestMeters implements RequestObserver {
     private final String service;
     private final AtomicInteger connections = new AtomicInteger();
     private final Map<Short, Timed> requests = new ConcurrentHashMap<>();
-    private final Counter refused;
-    private final Counter refusedSignIns;
+    private final Counter rejectedConnections;
+    private final Counter failedAuthentications;
     private final Counter denied;
 
     private record Timed(Api api, Timer timer) {}
@@ -46,13 +46,13 @@ public final class RequestMeters implements RequestObserver {
         MemoryMeters.register(registry, NodeMemory.OF_PROCESS);
         this.registry = registry;
         this.service = service;
-        this.refused =
+        this.rejectedConnections =
                 Counter.builder("taffrail.connections.refused")
                         .description(
                                 "Kafka client connections closed for invalid input or because of the connection limit")
                         .tag("service", service)
                         .register(registry);
-        this.refusedSignIns =
+        this.failedAuthentications =
                 Counter.builder("taffrail.sign.ins.refused")
                         .description(
                                 "Kafka clients that failed authentication or did not use the required encryption")
@@ -67,7 +67,7 @@ public final class RequestMeters implements RequestObserver {
                 .description("Open Kafka client connections")
                 .tag("service", service)
                 .register(registry);
-        Gauge.builder("taffrail.connections.max", ServerConfig::roomForConnections)
+        Gauge.builder("taffrail.connections.max", ServerConfig::defaultConnectionsMax)
                 .description("Maximum number of Kafka client connections")
                 .tag("service", service)
                 .register(registry);
@@ -84,7 +84,7 @@ public final class RequestMeters implements RequestObserver {
     }
 
     @Override
-    public void onAnswered(Api api, long tookNs) {
+    public void onResponded(Api api, long tookNs) {
         Timed timed = requests.get(api.key());
         if (timed == null) {
             timed = requests.computeIfAbsent(api.key(), key -> new Timed(api, timer(api)));
@@ -102,17 +102,17 @@ public final class RequestMeters implements RequestObserver {
     }
 
     @Override
-    public void onRefused() {
-        refused.increment();
+    public void onRejected() {
+        rejectedConnections.increment();
     }
 
     @Override
-    public void onSignInRefused() {
-        refusedSignIns.increment();
+    public void onAuthenticationFailed() {
+        failedAuthentications.increment();
     }
 
     @Override
-    public void onLack() {
+    public void onDenied() {
         denied.increment();
     }
 

@@ -16,7 +16,7 @@ class ExpositionTest {
     @Test
     void seriesWithAndWithoutLabelsShareOneName() throws IOException {
         var exposition = new Exposition();
-        exposition.counter("bytes_in", "Bytes.").is(7).is(3, "topic", "a").is(4, "topic", "b");
+        exposition.counter("bytes_in", "Bytes.").add(7).add(3, "topic", "a").add(4, "topic", "b");
         assertThat(text(exposition))
                 .isEqualTo(
                         """
@@ -33,14 +33,14 @@ class ExpositionTest {
         var exposition = new Exposition();
         exposition.gauge("lag", "Of nobody.");
         exposition.summary("times", "Of nothing.");
-        exposition.gauge("up", "Is up.").is(1);
+        exposition.gauge("up", "Is up.").add(1);
         assertThat(text(exposition)).doesNotContain("lag", "times").contains("up 1.0\n");
     }
 
     @Test
     void aSummaryHasACountAndASum() throws IOException {
         var exposition = new Exposition();
-        exposition.summary("times", "Times.").is(2, 1.5, "request", "Fetch");
+        exposition.summary("times", "Times.").add(2, 1.5, "request", "Fetch");
         assertThat(text(exposition))
                 .contains("times_count{request=\"Fetch\"} 2\n", "times_sum{request=\"Fetch\"} 1.5");
     }

@@ -22,9 +22,9 @@ class MetersTest {
         meters.onConnected();
         meters.onConnected();
         meters.onDisconnected();
-        meters.onAnswered(fetch, 2_000_000);
-        meters.onAnswered(fetch, 4_000_000);
-        meters.onRefused();
+        meters.onResponded(fetch, 2_000_000);
+        meters.onResponded(fetch, 4_000_000);
+        meters.onRejected();
 
         List<String> told = new ArrayList<>();
         meters.visit((api, count, tookMs) -> told.add(api + " " + count + " " + tookMs));

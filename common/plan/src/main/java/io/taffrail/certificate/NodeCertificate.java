@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * A node's certificate and the CA that signed it, in PEM format, generated with Java's keytool.
+ *
  * @param authority the CA certificate that clients trust
  * @param authorityKey signs the certificates of additional nodes
  * @param node the node's key, followed by its certificate and the CA's
@@ -38,15 +39,15 @@ public record NodeCertificate(String authority, String authorityKey, String node
     /** The longest validity that browsers and Apple's clients accept. */
     private static final int NODE_DAYS = 825;
 
-    private static final int LINE_LETTERS = 64;
+    private static final int PEM_LINE_LENGTH = 64;
 
     /**
-     * @param folder the directory for a temporary key store
+     * @param directory the directory for a temporary key store
      * @param names the host names and addresses that clients use for the node
      */
-    public static NodeCertificate make(Path folder, List<String> names)
+    public static NodeCertificate make(Path directory, List<String> names)
             throws IOException, InterruptedException {
-        Path store = folder.resolve("keys.p12");
+        Path store = directory.resolve("keys.p12");
         String password = UUID.randomUUID().toString();
         keytool(
                 store,
@@ -62,9 +63,9 @@ public record NodeCertificate(String authority, String authorityKey, String node
 
     /** A certificate for another node, signed by an existing authority. */
     public static NodeCertificate issue(
-            Path folder, List<String> names, String authority, String authorityKey)
+            Path directory, List<String> names, String authority, String authorityKey)
             throws IOException, InterruptedException {
-        Path store = folder.resolve("keys.p12");
+        Path store = directory.resolve("keys.p12");
         String password = UUID.randomUUID().toString();
         try (OutputStream out = Files.newOutputStream(store)) {
             KeyStore keys = KeyStore.getInstance("PKCS12");
@@ -186,9 +187,9 @@ public record NodeCertificate(String authority, String authorityKey, String node
         builder.environment().put(STORE_PASSWORD, password);
         Process process = builder.start();
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new IOException("keytool failed to generate a certificate: " + said.strip());
+            throw new IOException("keytool failed to generate a certificate: " + output.strip());
         }
     }
 
@@ -201,7 +202,8 @@ public record NodeCertificate(String authority, String authorityKey, String node
     }
 
     private static String pem(String kind, byte[] bytes) {
-        String text = Base64.getMimeEncoder(LINE_LETTERS, new byte[] {'\n'}).encodeToString(bytes);
+        String text =
+                Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes);
         return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(kind, text, kind);
     }
 }

@@ -15,23 +15,23 @@ public interface ClusterView {
     /** An existing topic. */
     record Topic(String name, UUID id, int partitionCount) {
 
-        public List<Partition> partitions() {
+        public List<PlannedPartition> partitions() {
             return IntStream.range(0, partitionCount)
-                    .mapToObj(number -> new Partition(name, number))
+                    .mapToObj(number -> new PlannedPartition(name, number))
                     .toList();
         }
 
         /**
          * @throws PlanException if the topic has no such partition
          */
-        public Partition partition(int number) {
+        public PlannedPartition partition(int number) {
             if (number < 0 || number >= partitionCount) {
                 throw new PlanException(
                         PlanException.Kind.NOT_FOUND,
                         "Topic %s has no partition %d. Use a partition from 0 to %d."
                                 .formatted(name, number, partitionCount - 1));
             }
-            return new Partition(name, number);
+            return new PlannedPartition(name, number);
         }
     }
 
@@ -39,12 +39,13 @@ public interface ClusterView {
     Topic topic(String name);
 
     /** The group's committed offsets in topics that exist. */
-    Map<Partition, Long> committed(String group);
+    Map<PlannedPartition, Long> committed(String group);
 
-    Map<Partition, Long> startOffsets(Collection<Partition> partitions);
+    Map<PlannedPartition, Long> startOffsets(Collection<PlannedPartition> partitions);
 
-    Map<Partition, Long> endOffsets(Collection<Partition> partitions);
+    Map<PlannedPartition, Long> endOffsets(Collection<PlannedPartition> partitions);
 
     /** The first offset with this timestamp or a later one; the end offset if there is none. */
-    Map<Partition, Long> offsetsAt(Collection<Partition> partitions, long timestampMs);
+    Map<PlannedPartition, Long> offsetsAt(
+            Collection<PlannedPartition> partitions, long timestampMs);
 }

@@ -90,9 +90,9 @@ public record Effect(String text, boolean isLoss) {
                 "Older than the new retention in %s now: %s.".formatted(topic, records(records)));
     }
 
-    public static Effect ofGroupDeletion(String group, Map<Partition, Long> offsets) {
+    public static Effect ofGroupDeletion(String group, Map<PlannedPartition, Long> offsets) {
         List<String> topics =
-                offsets.keySet().stream().map(Partition::topic).distinct().sorted().toList();
+                offsets.keySet().stream().map(PlannedPartition::topic).distinct().sorted().toList();
         return new Effect(
                 "This deletes group %s with its committed offsets in %s%s. If consumers use this group id again, auto.offset.reset determines where they start."
                         .formatted(

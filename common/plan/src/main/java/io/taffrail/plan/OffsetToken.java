@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param topicIds the {@link #shortId} of each topic that has one in the token
  */
-public record OffsetToken(Map<Partition, Long> offsets, Map<String, String> topicIds)
+public record OffsetToken(Map<PlannedPartition, Long> offsets, Map<String, String> topicIds)
         implements Position {
 
     private static final Pattern TOPIC = Pattern.compile("([^@]+?)(?:@([0-9a-f]{8}))?:([^:]*)");
@@ -24,7 +24,7 @@ public record OffsetToken(Map<Partition, Long> offsets, Map<String, String> topi
     }
 
     /** The offsets, bound to the topics as they are now. */
-    static OffsetToken of(Map<Partition, Long> offsets, Map<String, UUID> topicIds) {
+    static OffsetToken of(Map<PlannedPartition, Long> offsets, Map<String, UUID> topicIds) {
         Map<String, String> shortIds = new HashMap<>();
         topicIds.forEach((topic, id) -> shortIds.put(topic, shortId(id)));
         return new OffsetToken(offsets, shortIds);
@@ -38,7 +38,7 @@ public record OffsetToken(Map<Partition, Long> offsets, Map<String, String> topi
      * @throws PlanException if the text is not a token, or names a partition twice
      */
     public static OffsetToken parse(String text) {
-        Map<Partition, Long> offsets = new HashMap<>();
+        Map<PlannedPartition, Long> offsets = new HashMap<>();
         Map<String, String> ids = new HashMap<>();
         for (String part : text.split(";", -1)) {
             Matcher topic = TOPIC.matcher(part);
@@ -54,7 +54,8 @@ public record OffsetToken(Map<Partition, Long> offsets, Map<String, String> topi
                 if (offset < 0) {
                     throw invalid(text);
                 }
-                var partition = new Partition(topic.group(1), Integer.parseInt(pair.group(1)));
+                var partition =
+                        new PlannedPartition(topic.group(1), Integer.parseInt(pair.group(1)));
                 if (offsets.put(partition, offset) != null) {
                     throw PlanException.invalid(
                             "'%s' has more than one offset for %s. Remove one of them.",
@@ -89,7 +90,7 @@ public record OffsetToken(Map<Partition, Long> offsets, Map<String, String> topi
         var text = new StringBuilder();
         String topic = null;
         for (var entry : offsets.entrySet()) {
-            Partition partition = entry.getKey();
+            PlannedPartition partition = entry.getKey();
             if (partition.topic().equals(topic)) {
                 text.append(',');
             } else {

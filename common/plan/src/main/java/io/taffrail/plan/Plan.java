@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The concrete targets of a destructive operation. Its id is a hash of them, so recomputing the
  * plan detects a change without any stored state.
+ *
  * @param targets only values that are stable while the target is unchanged, in a stable order
  * @param hiddenState also identifies the targets, but must not be shown
  * @param effects computed only to be shown, and not part of the id

@@ -27,7 +27,7 @@ public record PurgePlan(ClusterView.Topic topic, List<Range> ranges) {
      *
      * @param wanted the first offset to keep, which may be deleted already
      */
-    public record Range(Partition partition, long startOffset, long endOffset, long wanted) {
+    public record Range(PlannedPartition partition, long startOffset, long endOffset, long wanted) {
 
         public long newStartOffset() {
             return Math.max(startOffset, wanted);
@@ -59,7 +59,7 @@ public record PurgePlan(ClusterView.Topic topic, List<Range> ranges) {
     }
 
     /** Why the cleanup policy forbids a purge, if it does. */
-    public static Optional<String> objection(String topic, List<String> cleanupPolicy) {
+    public static Optional<String> rejection(String topic, List<String> cleanupPolicy) {
         return cleanupPolicy.contains("compact") && !cleanupPolicy.contains("delete")
                 ? Optional.of(
                         "Records of %s cannot be deleted by offset or time, because its cleanup.policy is compact. Write a tombstone for each key, or set the policy to compact,delete."
@@ -78,10 +78,10 @@ public record PurgePlan(ClusterView.Topic topic, List<Range> ranges) {
             Position before,
             @Nullable Collection<Integer> selection) {
         ClusterView.Topic topic = cluster.topic(name);
-        Set<Partition> partitions = selected(topic, before, selection);
-        Map<Partition, Long> starts = cluster.startOffsets(partitions);
-        Map<Partition, Long> ends = cluster.endOffsets(partitions);
-        Map<Partition, Long> lookedUp =
+        Set<PlannedPartition> partitions = selected(topic, before, selection);
+        Map<PlannedPartition, Long> starts = cluster.startOffsets(partitions);
+        Map<PlannedPartition, Long> ends = cluster.endOffsets(partitions);
+        Map<PlannedPartition, Long> lookedUp =
                 switch (before) {
                     case Position.Time time -> cluster.offsetsAt(partitions, time.timestampMs());
                     case OffsetToken token -> token.offsets();
@@ -89,7 +89,7 @@ public record PurgePlan(ClusterView.Topic topic, List<Range> ranges) {
                     default -> Map.of();
                 };
         List<Range> ranges = new ArrayList<>();
-        for (Partition partition : partitions) {
+        for (PlannedPartition partition : partitions) {
             long end = Objects.requireNonNull(ends.get(partition));
             Long wanted =
                     before instanceof Position.Offset(long offset)
@@ -114,19 +114,19 @@ public record PurgePlan(ClusterView.Topic topic, List<Range> ranges) {
         return new PurgePlan(topic, ranges);
     }
 
-    private static Set<Partition> selected(
+    private static Set<PlannedPartition> selected(
             ClusterView.Topic topic, Position before, @Nullable Collection<Integer> selection) {
-        Collection<Partition> named = topic.partitions();
+        Collection<PlannedPartition> named = topic.partitions();
         if (before instanceof OffsetToken token) {
             token.requireCurrent(topic.name(), topic.id());
             named = token.offsets().keySet();
         }
-        var partitions = new TreeSet<Partition>();
+        var partitions = new TreeSet<PlannedPartition>();
         if (selection != null) {
             selection.forEach(number -> partitions.add(topic.partition(number)));
             return partitions;
         }
-        for (Partition partition : named) {
+        for (PlannedPartition partition : named) {
             if (!partition.topic().equals(topic.name())) {
                 throw PlanException.invalid(
                         "The position names a partition of topic %s, but the deletion is for topic %s.",

@@ -27,7 +27,7 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
      * @param wanted the requested offset, which may be outside the log
      */
     public record Move(
-            Partition partition,
+            PlannedPartition partition,
             @Nullable Long before,
             long wanted,
             long startOffset,
@@ -58,7 +58,7 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
      * @param topics their partitions for which the position has an offset
      * @param partitions each of them, so the position must have an offset for it
      */
-    public record Selection(Collection<String> topics, Collection<Partition> partitions) {}
+    public record Selection(Collection<String> topics, Collection<PlannedPartition> partitions) {}
 
     /**
      * @throws PlanException if the text is not a position
@@ -79,14 +79,14 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
      */
     public static ResetPlan of(
             ClusterView cluster, String group, Position to, @Nullable Selection selection) {
-        Map<Partition, Long> committed = cluster.committed(group);
-        Map<Partition, Long> given =
+        Map<PlannedPartition, Long> committed = cluster.committed(group);
+        Map<PlannedPartition, Long> given =
                 switch (to) {
                     case OffsetToken token -> token.offsets();
                     case Position.Group other -> cluster.committed(other.group());
                     default -> null;
                 };
-        SortedSet<Partition> partitions =
+        SortedSet<PlannedPartition> partitions =
                 selection == null
                         ? new TreeSet<>((given == null ? committed : given).keySet())
                         : selected(cluster, selection, given);
@@ -109,9 +109,9 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
         return new ResetPlan(group, moves(cluster, partitions, to, committed, given), topicIds);
     }
 
-    private static SortedSet<Partition> selected(
-            ClusterView cluster, Selection selection, @Nullable Map<Partition, Long> given) {
-        var partitions = new TreeSet<Partition>();
+    private static SortedSet<PlannedPartition> selected(
+            ClusterView cluster, Selection selection, @Nullable Map<PlannedPartition, Long> given) {
+        var partitions = new TreeSet<PlannedPartition>();
         selection.topics().forEach(topic -> partitions.addAll(cluster.topic(topic).partitions()));
         if (given != null) {
             partitions.retainAll(given.keySet());
@@ -121,10 +121,10 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
     }
 
     private static Map<String, UUID> topicIds(
-            ClusterView cluster, Set<Partition> partitions, Position to) {
+            ClusterView cluster, Set<PlannedPartition> partitions, Position to) {
         Map<String, ClusterView.Topic> topics = new HashMap<>();
         Map<String, UUID> ids = new HashMap<>();
-        for (Partition partition : partitions) {
+        for (PlannedPartition partition : partitions) {
             ClusterView.Topic topic = topics.computeIfAbsent(partition.topic(), cluster::topic);
             if (to instanceof OffsetToken token) {
                 token.requireCurrent(topic.name(), topic.id());
@@ -136,19 +136,19 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
 
     private static List<Move> moves(
             ClusterView cluster,
-            Set<Partition> partitions,
+            Set<PlannedPartition> partitions,
             Position to,
-            Map<Partition, Long> committed,
-            @Nullable Map<Partition, Long> given) {
-        Map<Partition, Long> starts = cluster.startOffsets(partitions);
-        Map<Partition, Long> ends = cluster.endOffsets(partitions);
-        Map<Partition, Long> lookedUp =
+            Map<PlannedPartition, Long> committed,
+            @Nullable Map<PlannedPartition, Long> given) {
+        Map<PlannedPartition, Long> starts = cluster.startOffsets(partitions);
+        Map<PlannedPartition, Long> ends = cluster.endOffsets(partitions);
+        Map<PlannedPartition, Long> lookedUp =
                 to instanceof Position.Time time
                         ? cluster.offsetsAt(partitions, time.timestampMs())
                         : Objects.requireNonNullElse(given, Map.of());
         List<Move> moves = new ArrayList<>();
-        List<Partition> unknown = new ArrayList<>();
-        for (Partition partition : partitions) {
+        List<PlannedPartition> unknown = new ArrayList<>();
+        for (PlannedPartition partition : partitions) {
             long start = Objects.requireNonNull(starts.get(partition));
             long end = Objects.requireNonNull(ends.get(partition));
             Long before = committed.get(partition);
@@ -179,7 +179,7 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
     }
 
     /** A time without its @ would be clamped, and so skip every record. */
-    private static long plausible(long offset, Partition partition, long endOffset) {
+    private static long plausible(long offset, PlannedPartition partition, long endOffset) {
         if (offset > endOffset && Times.looksLikeTime(offset)) {
             throw PlanException.invalid(
                     "Offset %d is beyond the end of %s, which is %d, and looks like a time. For a time, use @ and epoch milliseconds.",
@@ -188,7 +188,7 @@ public record ResetPlan(String group, List<Move> moves, Map<String, UUID> topicI
         return offset;
     }
 
-    private static PlanException noOffset(Position to, List<Partition> partitions) {
+    private static PlanException noOffset(Position to, List<PlannedPartition> partitions) {
         return switch (to) {
             case Position.Relative by ->
                     PlanException.invalid(

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlansTest {
 
     private static final long NOW_MS = 1_800_000_000_000L;
-    private static final Partition FIRST = new Partition("orders", 0);
-    private static final Partition SECOND = new Partition("orders", 1);
+    private static final PlannedPartition FIRST = new PlannedPartition("orders", 0);
+    private static final PlannedPartition SECOND = new PlannedPartition("orders", 1);
 
     private long startOffset = 10;
     private long endOffset = 20;
@@ -32,28 +32,31 @@ class PlansTest {
                 }
 
                 @Override
-                public Map<Partition, Long> committed(String group) {
+                public Map<PlannedPartition, Long> committed(String group) {
                     return group.equals("other") ? Map.of(SECOND, 17L) : Map.of(FIRST, committed);
                 }
 
                 @Override
-                public Map<Partition, Long> startOffsets(Collection<Partition> partitions) {
+                public Map<PlannedPartition, Long> startOffsets(
+                        Collection<PlannedPartition> partitions) {
                     return each(partitions, startOffset);
                 }
 
                 @Override
-                public Map<Partition, Long> endOffsets(Collection<Partition> partitions) {
+                public Map<PlannedPartition, Long> endOffsets(
+                        Collection<PlannedPartition> partitions) {
                     return each(partitions, endOffset);
                 }
 
                 @Override
-                public Map<Partition, Long> offsetsAt(
-                        Collection<Partition> partitions, long timestampMs) {
+                public Map<PlannedPartition, Long> offsetsAt(
+                        Collection<PlannedPartition> partitions, long timestampMs) {
                     return each(partitions, 18);
                 }
             };
 
-    private static Map<Partition, Long> each(Collection<Partition> partitions, long offset) {
+    private static Map<PlannedPartition, Long> each(
+            Collection<PlannedPartition> partitions, long offset) {
         return partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset));
     }
 
@@ -157,9 +160,9 @@ class PlansTest {
 
     @Test
     void onlyTheCompactPolicyAloneForbidsAPurge() {
-        assertThat(PurgePlan.objection("orders", List.of("compact"))).isPresent();
-        assertThat(PurgePlan.objection("orders", List.of("compact", "delete"))).isEmpty();
-        assertThat(PurgePlan.objection("orders", List.of())).isEmpty();
+        assertThat(PurgePlan.rejection("orders", List.of("compact"))).isPresent();
+        assertThat(PurgePlan.rejection("orders", List.of("compact", "delete"))).isEmpty();
+        assertThat(PurgePlan.rejection("orders", List.of())).isEmpty();
     }
 
     @Test

@@ -28,7 +28,7 @@ class PositionTest {
         assertThat(parse("group:billing ")).isEqualTo(new Position.Group("billing "));
         var token =
                 new OffsetToken(
-                        Map.of(new Partition("s", 0), 42L, new Partition("s", 1), 7L),
+                        Map.of(new PlannedPartition("s", 0), 42L, new PlannedPartition("s", 1), 7L),
                         Map.of("s", "00ab12cd"));
         assertThat(parse("s@00ab12cd:0=42,1=7")).isEqualTo(token);
         assertThat(parse("resume:" + token)).isEqualTo(token);

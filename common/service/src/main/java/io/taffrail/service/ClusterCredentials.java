@@ -39,7 +39,7 @@ public record ClusterCredentials(Supplier<AccessImage> users, Passwords password
         AccessImage known = users.get();
         String user = login.getName();
         if (!(login.getCredentials() instanceof String password
-                && passwords.isRight(known, user, password))) {
+                && passwords.isCorrect(known, user, password))) {
             throw new BadCredentialsException("invalid user name or password");
         }
         return new Identity(user, Origin.password(known, user), ApiKey.NEVER);
@@ -56,7 +56,7 @@ public record ClusterCredentials(Supplier<AccessImage> users, Passwords password
             return null;
         }
         ApiKey key = users.get().apiKeys().get(text.id());
-        if (key == null || !text.opens(key, clock.nowMs())) {
+        if (key == null || !text.matches(key, clock.nowMs())) {
             throw new BadCredentialsException(
                     "API key " + text.id() + " is unknown, revoked or expired");
         }

@@ -58,10 +58,10 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
 
     @Override
     public boolean isGuarded() {
-        return !isTransition && asks(users.rules());
+        return !isTransition && requiresAuthentication(users.rules());
     }
 
-    private boolean asks(AccessRules rules) {
+    private boolean requiresAuthentication(AccessRules rules) {
         return isRequired || rules.settings().areAclsOn();
     }
 
@@ -72,15 +72,17 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
         String path = request.getServletPath();
         boolean isHealth = path.equals(HEALTH) || path.startsWith(HEALTH + "/");
         AccessRules rules = users.rules();
-        if (isHealth || !asks(rules) || isTransition && !showsSomething(request)) {
-            go(request, response, chain);
+        if (isHealth
+                || !requiresAuthentication(rules)
+                || isTransition && !hasCredentials(request)) {
+            proceed(request, response, chain);
             return;
         }
         ClusterCredentials.Identity user = user(request);
         if (user == null) {
             response.addHeader(
                     HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"taffrail\", charset=\"UTF-8\"");
-            refuse(
+            reject(
                     request,
                     response,
                     HttpStatus.UNAUTHORIZED,
@@ -97,9 +99,9 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
         Access access = rules.of(caller);
         if (access.allowsOnCluster(needed)) {
             request.setAttribute(Access.class.getName(), access);
-            go(request, response, chain);
+            proceed(request, response, chain);
         } else {
-            refuse(
+            reject(
                     request,
                     response,
                     HttpStatus.FORBIDDEN,
@@ -108,7 +110,7 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
         }
     }
 
-    private static void go(
+    private static void proceed(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (request.getServletPath().equals(ERRORS)) {
@@ -118,7 +120,7 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
         }
     }
 
-    private static boolean showsSomething(HttpServletRequest request) {
+    private static boolean hasCredentials(HttpServletRequest request) {
         return request.getHeader(HttpHeaders.AUTHORIZATION) != null
                 || ClusterCredentials.token(request) != null;
     }
@@ -137,7 +139,7 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
     }
 
     /** As problem+json (RFC 9457), like the controller's own errors. */
-    private static void refuse(
+    private static void reject(
             HttpServletRequest request, HttpServletResponse response, HttpStatus status, String why)
             throws IOException {
         Map<String, Object> problem = new LinkedHashMap<>();

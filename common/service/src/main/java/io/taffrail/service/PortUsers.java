@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * The users and ACLs for the HTTP port of a controller or broker that runs in its own process.
+ *
  * @param image the process's current metadata, which contains the users and ACLs
  * @param settings the settings in the process's properties file, with Kafka's names
  */

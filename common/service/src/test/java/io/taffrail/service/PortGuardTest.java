@@ -31,7 +31,7 @@ class PortGuardTest {
     private static final String MECHANISM = "SCRAM-SHA-256";
     private static final Map<String, String> AUTHORIZER =
             Map.of(AccessConfigs.AUTHORIZER_CLASS_NAME, AccessConfigs.STANDARD_AUTHORIZER);
-    private static final KeyText KEY = KeyText.make(new Random(1));
+    private static final KeyText KEY = KeyText.generate(new Random(1));
 
     /** The user prometheus may describe the cluster, and eve has only a password. */
     private static final MetadataImage USERS =
@@ -40,7 +40,8 @@ class PortGuardTest {
                     .evolve(password("eve"), 2)
                     .evolve(mayDescribe("prometheus"), 3)
                     .evolve(
-                            new ApiKeyChanged(KEY.id(), KEY.kept("prometheus", 0, Long.MAX_VALUE)),
+                            new ApiKeyChanged(
+                                    KEY.id(), KEY.toStored("prometheus", 0, Long.MAX_VALUE)),
                             4);
 
     private static CredentialChanged password(String user) {

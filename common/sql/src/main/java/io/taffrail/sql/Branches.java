@@ -1,12 +1,12 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ValueType.Field;
-import io.taffrail.sql.ValueType.Kind;
-import io.taffrail.sql.ValueType.ListOf;
-import io.taffrail.sql.ValueType.MapOf;
-import io.taffrail.sql.ValueType.Scalar;
-import io.taffrail.sql.ValueType.Struct;
-import io.taffrail.sql.ValueType.Union;
+import io.taffrail.sql.SqlValueType.Field;
+import io.taffrail.sql.SqlValueType.Kind;
+import io.taffrail.sql.SqlValueType.ListOf;
+import io.taffrail.sql.SqlValueType.MapOf;
+import io.taffrail.sql.SqlValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Struct;
+import io.taffrail.sql.SqlValueType.Union;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,20 +20,20 @@ final class Branches {
     private Branches() {}
 
     /** The branch that an object such as {@code {"Debit": …}} names, or null. */
-    static @Nullable ValueType named(Union union, @Nullable Object value) {
+    static @Nullable SqlValueType named(Union union, @Nullable Object value) {
         if (union.isMessages() || !(value instanceof Map<?, ?> object) || object.size() != 1) {
             return null;
         }
         Map.Entry<?, ?> only = object.entrySet().iterator().next();
-        ValueType branch = union.branches().get(only.getKey());
+        SqlValueType branch = union.branches().get(only.getKey());
         return branch != null && accepts(branch, only.getValue()) ? branch : null;
     }
 
-    /** The branch of a value that names none; {@link ValueType#ANY} if none matches. */
-    static ValueType best(Union union, @Nullable Object value) {
-        ValueType best = ValueType.ANY;
+    /** The branch of a value that names none; {@link SqlValueType#ANY} if none matches. */
+    static SqlValueType best(Union union, @Nullable Object value) {
+        SqlValueType best = SqlValueType.ANY;
         int bestRank = 0;
-        for (ValueType branch : union.branches().values()) {
+        for (SqlValueType branch : union.branches().values()) {
             int rank = rank(branch);
             boolean isMatch =
                     union.branches().size() == 1
@@ -49,7 +49,7 @@ final class Branches {
         return best;
     }
 
-    private static int rank(ValueType branch) {
+    private static int rank(SqlValueType branch) {
         if (!(branch instanceof Scalar scalar)) {
             return branch instanceof Struct ? 2 : 1;
         }
@@ -78,7 +78,7 @@ final class Branches {
     }
 
     /** Objects and arrays are not examined. */
-    private static boolean accepts(ValueType type, @Nullable Object value) {
+    private static boolean accepts(SqlValueType type, @Nullable Object value) {
         return switch (type) {
             case Struct _, MapOf _ -> value instanceof Map;
             case ListOf _ -> value instanceof List;
@@ -94,9 +94,9 @@ final class Branches {
         if (type.kind() == Kind.TEXT) {
             return value instanceof String text && type.allows(text);
         }
-        if (value instanceof JsonText number
+        if (value instanceof RawJsonValue number
                 && (type.kind() == Kind.LONG || type.perSecond() > 0)) {
-            return Scalars.typeOf(number.text()).equals(ValueType.LONG)
+            return Scalars.typeOf(number.text()).equals(SqlValueType.LONG)
                     && type.allows(number.text());
         }
         if (value instanceof String text && type.kind() == Kind.DOUBLE) {

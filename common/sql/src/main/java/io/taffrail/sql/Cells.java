@@ -31,7 +31,7 @@ final class Cells {
             case "DECIMAL" -> new BigDecimal(text);
             case "FLOAT" -> Float.valueOf(fraction(text));
             case "DOUBLE" -> Double.valueOf(fraction(text));
-            case "JSON", "VARIANT" -> new JsonText(text);
+            case "JSON", "VARIANT" -> new RawJsonValue(text);
             case "BLOB" -> base64(text);
             case "TIME", "TIME_NS" -> time(text);
             case "TIME WITH TIME ZONE" -> zonedTime(text);

@@ -1,6 +1,6 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Scalar;
 import java.util.List;
 import org.duckdb.DuckDBColumnType;
 
@@ -10,9 +10,9 @@ import org.duckdb.DuckDBColumnType;
  * @param suffix of the name in SQL; empty unless this is one of the {@link ColumnCopies}
  * @param warnings for a statement that reads the column
  */
-record Column(String name, String suffix, ValueType type, Place place, List<String> warnings) {
+record Column(String name, String suffix, SqlValueType type, Place place, List<String> warnings) {
 
-    static final Column COUNTED = new Column("", "", ValueType.LONG, Place.NOWHERE, List.of());
+    static final Column COUNTED = new Column("", "", SqlValueType.LONG, Place.NOWHERE, List.of());
 
     enum Place {
         PARTITION,
@@ -46,10 +46,10 @@ record Column(String name, String suffix, ValueType type, Place place, List<Stri
     /** The expression with which the topic's view selects the column from the table function. */
     String expression() {
         String quoted = Names.quoted(name + suffix);
-        if (vectorType() != DuckDBColumnType.VARCHAR || type.equals(ValueType.TEXT)) {
+        if (vectorType() != DuckDBColumnType.VARCHAR || type.equals(SqlValueType.TEXT)) {
             return quoted;
         }
-        if (!type.equals(ValueType.JSON)) {
+        if (!type.equals(SqlValueType.JSON)) {
             String text = type instanceof Scalar ? quoted : quoted + "::JSON";
             return "CAST(%s AS %s) AS %s".formatted(text, type.sql(), quoted);
         }

@@ -3,7 +3,7 @@ package io.taffrail.sql;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.taffrail.sql.Reference.Way;
+import io.taffrail.sql.ColumnReference.Usage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ final class ColumnCopies {
     record Plan(String statement, FieldUse row, Map<String, String> copies) {}
 
     private final JsonNode tree;
-    private final References references;
+    private final ColumnReferences references;
     private final Map<String, TopicSample> topics;
 
     /** The statement with one character for each byte, as the parser counts them. */
@@ -60,7 +60,7 @@ final class ColumnCopies {
     ColumnCopies(
             String statement,
             JsonNode tree,
-            References references,
+            ColumnReferences references,
             Map<String, TopicSample> topics) {
         this.bytes = asBytes(statement);
         this.tree = tree;
@@ -75,7 +75,7 @@ final class ColumnCopies {
 
     /** Empty if no copy is needed, or if the statement would see one. */
     Optional<Plan> plan() {
-        List<Reference> renamed = references.all().stream().map(this::rename).toList();
+        List<ColumnReference> renamed = references.all().stream().map(this::rename).toList();
         if (copies.isEmpty()
                 || seesAllColumns()
                 || !references.stars().stream().allMatch(this::exclude)) {
@@ -102,7 +102,7 @@ final class ColumnCopies {
                                         .matches("POSITIONAL_REFERENCE|PIVOT|SHOW_REF"));
     }
 
-    private Reference rename(Reference reference) {
+    private ColumnReference rename(ColumnReference reference) {
         if (!needsCopy(reference)) {
             return reference;
         }
@@ -123,13 +123,13 @@ final class ColumnCopies {
     }
 
     /** Equal expressions get the same copy, as GROUP BY requires. */
-    private static String key(Reference reference) {
+    private static String key(ColumnReference reference) {
         return (reference.path() + " " + reference.way()).toLowerCase(Locale.ROOT);
     }
 
-    private boolean needsCopy(Reference reference) {
+    private boolean needsCopy(ColumnReference reference) {
         return reference.way().readsStored()
-                && reference.way() != Way.BECOMES_JSON
+                && reference.way() != Usage.BECOMES_JSON
                 && !references.isDefined(reference.column())
                 // Index 0 makes all indexes of the column count from 0.
                 && references.all().stream()
@@ -141,18 +141,18 @@ final class ColumnCopies {
                         .anyMatch(source -> changesType(reference, source));
     }
 
-    private static boolean isAffected(Reference other, Reference by) {
+    private static boolean isAffected(ColumnReference other, ColumnReference by) {
         return other.column().equalsIgnoreCase(by.column())
                 && !key(other).equals(key(by))
-                && (other.way() != Way.SHOWN || other.path().size() > 1);
+                && (other.way() != Usage.SHOWN || other.path().size() > 1);
     }
 
-    private static boolean changesType(Reference reference, TopicSample sample) {
+    private static boolean changesType(ColumnReference reference, TopicSample sample) {
         return !type(reference, sample)
-                .equals(type(reference.with(reference.column(), Way.TYPED), sample));
+                .equals(type(reference.with(reference.column(), Usage.TYPED), sample));
     }
 
-    private static Optional<ValueType> type(Reference reference, TopicSample sample) {
+    private static Optional<SqlValueType> type(ColumnReference reference, TopicSample sample) {
         return TableColumns.of(sample, FieldUse.of(List.of(reference)), Map.of(), Set.of())
                 .all()
                 .stream()
@@ -169,18 +169,20 @@ final class ColumnCopies {
                     sources(from.path("left"), qualifier), sources(from.path("right"), qualifier));
         }
         TopicSample sample = topics.get(from.path("table_name").asString(""));
-        String alias = References.lowerCase(from.path("alias"));
-        String name = alias.isEmpty() ? References.lowerCase(from.path("table_name")) : alias;
+        String alias = ColumnReferences.lowerCase(from.path("alias"));
+        String name = alias.isEmpty() ? ColumnReferences.lowerCase(from.path("table_name")) : alias;
         return sample != null && (qualifier.isEmpty() || qualifier.equals(name))
                 ? Stream.of(sample)
                 : Stream.empty();
     }
 
     /** Excludes the copies from a star. False if that is not possible. */
-    private boolean exclude(References.Star star) {
+    private boolean exclude(ColumnReferences.Star star) {
         JsonNode node = star.node();
         List<String> hidden = new ArrayList<>();
-        sources(star.select().path("from_table"), References.lowerCase(node.path("relation_name")))
+        sources(
+                        star.select().path("from_table"),
+                        ColumnReferences.lowerCase(node.path("relation_name")))
                 .forEach(source ->
                         copies.forEach((suffix, column) -> {
                             if (source.hasField(column)) {

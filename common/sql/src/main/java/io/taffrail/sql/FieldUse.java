@@ -1,6 +1,6 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.Reference.Way;
+import io.taffrail.sql.ColumnReference.Usage;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,7 +22,7 @@ final class FieldUse {
 
     private final String name;
     private final Map<String, FieldUse> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final Set<Way> ways = EnumSet.noneOf(Way.class);
+    private final Set<Usage> usages = EnumSet.noneOf(Usage.class);
     private boolean isNamed;
     private boolean isIndexedFromZero;
     private boolean isIndexedFromStart;
@@ -32,9 +32,9 @@ final class FieldUse {
         this.name = name;
     }
 
-    static FieldUse of(List<Reference> references) {
+    static FieldUse of(List<ColumnReference> references) {
         var row = new FieldUse("");
-        for (Reference reference : references) {
+        for (ColumnReference reference : references) {
             FieldUse use = row;
             for (int i = 0; i < reference.path().size(); i++) {
                 String step = reference.path().get(i);
@@ -45,7 +45,7 @@ final class FieldUse {
                 }
                 use = use.add(step);
             }
-            use.ways.add(reference.way());
+            use.usages.add(reference.way());
         }
         return row;
     }
@@ -81,7 +81,7 @@ final class FieldUse {
 
     private void absorb(FieldUse other) {
         isNamed = true;
-        ways.addAll(other.ways);
+        usages.addAll(other.usages);
         isIndexedFromZero |= other.isIndexedFromZero;
         isIndexedFromStart |= other.isIndexedFromStart;
         other.fields.forEach((step, field) -> add(step).absorb(field));
@@ -91,19 +91,19 @@ final class FieldUse {
         return isNamed;
     }
 
-    boolean is(Way way) {
-        return ways.contains(way);
+    boolean is(Usage usage) {
+        return usages.contains(usage);
     }
 
     /** Whether the statement computes with the field itself, without a cast. */
     boolean isTyped() {
-        return is(Way.TYPED) || is(Way.COMPARED);
+        return is(Usage.TYPED) || is(Usage.COMPARED);
     }
 
     /** Whether the statement computes with the field or one below it, without a cast. */
     boolean needsType() {
         return isTyped()
-                || is(Way.PASSED)
+                || is(Usage.PASSED)
                 || fields.values().stream().anyMatch(FieldUse::needsType);
     }
 
@@ -112,7 +112,9 @@ final class FieldUse {
         return fields.values().stream()
                 .flatMap(field -> {
                     String below = path(path, field.name);
-                    return field.is(Way.COMPARED) ? Stream.of(below) : field.comparedFields(below);
+                    return field.is(Usage.COMPARED)
+                            ? Stream.of(below)
+                            : field.comparedFields(below);
                 });
     }
 

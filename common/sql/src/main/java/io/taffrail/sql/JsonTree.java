@@ -14,8 +14,8 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * JSON as maps, lists, strings, booleans and null. A number is a {@link JsonText}, so that it keeps
- * its digits until the type of its column is known.
+ * JSON as maps, lists, strings, booleans and null. A number is a {@link RawJsonValue}, so that it
+ * keeps its digits until the type of its column is known.
  */
 final class JsonTree {
 
@@ -72,7 +72,7 @@ final class JsonTree {
                 yield list;
             }
             case VALUE_STRING -> wellFormed(json.getString());
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new JsonText(json.getString());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new RawJsonValue(json.getString());
             case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
             default -> null;
         };

@@ -19,8 +19,11 @@ final class OlderValues {
      * @param add adds a record to a shape
      */
     static void complete(
-            Shape sample, FieldUse row, TopicLog log, BiConsumer<Shape, TopicRecord> add) {
-        var older = new Shape();
+            FieldShape sample,
+            FieldUse row,
+            TopicLog log,
+            BiConsumer<FieldShape, ScannedRecord> add) {
+        var older = new FieldShape();
         if (gaps(sample, older, row).isEmpty()) {
             return;
         }
@@ -31,11 +34,11 @@ final class OlderValues {
                     && bytes < BYTES_MAX
                     && (count < RECORDS_MIN
                             || !gaps(sample, older, row).stream().allMatch(Gap::isFilled))) {
-                List<TopicRecord> records = reader.next();
+                List<ScannedRecord> records = reader.next();
                 if (records.isEmpty()) {
                     break;
                 }
-                for (TopicRecord record : records) {
+                for (ScannedRecord record : records) {
                     add.accept(older, record);
                     bytes += record.bytes();
                 }
@@ -49,14 +52,14 @@ final class OlderValues {
         }
     }
 
-    private record Gap(Shape empty, @Nullable Shape older) {
+    private record Gap(FieldShape empty, @Nullable FieldShape older) {
 
         boolean isFilled() {
             return older != null && older.kinds() > 0;
         }
     }
 
-    private static List<Gap> gaps(Shape sample, @Nullable Shape older, FieldUse use) {
+    private static List<Gap> gaps(FieldShape sample, @Nullable FieldShape older, FieldUse use) {
         if (sample.kinds() == 0) {
             return use.needsType() ? List.of(new Gap(sample, older)) : List.of();
         }
@@ -68,7 +71,7 @@ final class OlderValues {
             gaps.addAll(gaps(sample.items, older == null ? null : older.items, elements));
         }
         if (sample.fields != null) {
-            Map<String, Shape> found =
+            Map<String, FieldShape> found =
                     older == null || older.fields == null ? Map.of() : older.fields;
             sample.fields.forEach(
                     (name, field) -> gaps.addAll(gaps(field, found.get(name), use.field(name))));

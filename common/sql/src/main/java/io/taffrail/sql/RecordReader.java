@@ -6,7 +6,7 @@ import java.util.List;
 public interface RecordReader extends AutoCloseable {
 
     /** The next records; empty at the end. */
-    List<TopicRecord> next();
+    List<ScannedRecord> next();
 
     @Override
     void close();

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * The table function from which the engine pulls records, one vector at a time, so that a topic is
  * never entirely in memory. Called by the engine's threads.
  */
-final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan, TableScan.Part> {
+final class RecordsFunction implements DuckDBTableFunction<SqlTable, TableScan, TableScan.Part> {
 
     static final String NAME = "taffrail_records";
 
     static final String STOPPED = "the statement was cancelled";
 
     private final int threads;
-    private final List<TopicTable> tables = new CopyOnWriteArrayList<>();
+    private final List<SqlTable> tables = new CopyOnWriteArrayList<>();
     private volatile @Nullable RuntimeException failure;
     private volatile boolean isStopped;
 
@@ -31,12 +31,12 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
     }
 
     /** The function call that a view uses for this topic. */
-    String call(TopicTable table) {
+    String call(SqlTable table) {
         tables.add(table);
         return NAME + "(" + (tables.size() - 1) + ")";
     }
 
-    List<TopicTable> tables() {
+    List<SqlTable> tables() {
         return tables;
     }
 
@@ -51,8 +51,8 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
     }
 
     @Override
-    public TopicTable bind(DuckDBTableFunctionBindInfo info) {
-        TopicTable table = tables.get(info.getParameter(0).getInt());
+    public SqlTable bind(DuckDBTableFunctionBindInfo info) {
+        SqlTable table = tables.get(info.getParameter(0).getInt());
         table.columns()
                 .all()
                 .forEach(column ->
@@ -64,7 +64,7 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
     @Override
     public TableScan init(DuckDBTableFunctionInitInfo info) {
         info.setMaxThreads(threads);
-        TopicTable table = info.getBindData();
+        SqlTable table = info.getBindData();
         List<Column> all = table.columns().all();
         List<Column> used = new ArrayList<>();
         for (long i = 0; i < info.getColumnCount(); i++) {

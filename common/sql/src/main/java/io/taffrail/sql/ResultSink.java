@@ -9,6 +9,7 @@ public interface ResultSink {
 
     /**
      * A column of the result.
+     *
      * @param type as the engine names it, such as {@code BIGINT}
      */
     record ResultColumn(String name, String type) {
@@ -25,7 +26,7 @@ public interface ResultSink {
     void columns(List<ResultColumn> columns);
 
     /**
-     * @param cells numbers, booleans, text, {@link JsonText}, lists and maps of these, or null
+     * @param cells numbers, booleans, text, {@link RawJsonValue}, lists and maps of these, or null
      * @return false to stop receiving rows
      */
     boolean row(List<@Nullable Object> cells);

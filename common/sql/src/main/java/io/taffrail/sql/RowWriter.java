@@ -15,12 +15,12 @@ final class RowWriter {
 
     private final List<Column> columns;
     private final Vectors vectors;
-    private final List<FieldWriter> fields;
+    private final List<FieldColumnWriter> fields;
 
     /**
      * @param columns one for each vector
      */
-    RowWriter(TopicTable table, List<Column> columns) {
+    RowWriter(SqlTable table, List<Column> columns) {
         this.columns = columns;
         this.vectors = new Vectors(columns);
         this.fields =
@@ -28,7 +28,7 @@ final class RowWriter {
                         .filter(column -> column.place() == Column.Place.FIELD)
                         .map(Column::suffix)
                         .distinct()
-                        .map(suffix -> new FieldWriter(table, columns, suffix, vectors))
+                        .map(suffix -> new FieldColumnWriter(table, columns, suffix, vectors))
                         .toList();
     }
 
@@ -36,7 +36,7 @@ final class RowWriter {
         vectors.begin(chunk);
     }
 
-    void write(TopicRecord record, int row) {
+    void write(ScannedRecord record, int row) {
         for (int i = 0; i < columns.size(); i++) {
             switch (columns.get(i).place()) {
                 case PARTITION -> vectors.get(i).setLong(row, record.partition());
@@ -48,14 +48,14 @@ final class RowWriter {
                         vectors.get(i).setTimestamp(row, new Date(record.timestampMs()));
                     }
                 }
-                case KEY -> vectors.setText(i, row, Utf8.text(record.key()));
-                case VALUE -> vectors.setText(i, row, Utf8.text(record.value()));
+                case KEY -> vectors.setText(i, row, Utf8Text.text(record.key()));
+                case VALUE -> vectors.setText(i, row, Utf8Text.text(record.value()));
                 case HEADERS -> vectors.setText(i, row, json(record.headers()));
                 case FIELD -> vectors.setNull(i, row);
                 case NOWHERE -> {}
             }
         }
-        for (FieldWriter writer : fields) {
+        for (FieldColumnWriter writer : fields) {
             writer.write(record, row);
         }
     }
@@ -65,13 +65,13 @@ final class RowWriter {
     }
 
     /** The headers as a JSON object. A repeated name maps to an array. */
-    private static byte @Nullable [] json(List<TopicRecord.Header> headers) {
+    private static byte @Nullable [] json(List<ScannedRecord.Header> headers) {
         if (headers.isEmpty()) {
             return null;
         }
         Map<String, List<@Nullable String>> values = new LinkedHashMap<>();
-        for (TopicRecord.Header header : headers) {
-            byte[] text = Utf8.text(header.value());
+        for (ScannedRecord.Header header : headers) {
+            byte[] text = Utf8Text.text(header.value());
             values.computeIfAbsent(header.name(), _ -> new ArrayList<>())
                     .add(text == null ? null : new String(text, StandardCharsets.UTF_8));
         }

@@ -1,7 +1,7 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ValueType.Kind;
-import io.taffrail.sql.ValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Kind;
+import io.taffrail.sql.SqlValueType.Scalar;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Set;
@@ -39,12 +39,12 @@ final class Scalars {
         int bits = number.length() <= LONG_DIGITS ? 0 : new BigInteger(number).bitLength();
         // As text, a longer integer keeps its digits.
         return bits < Long.SIZE
-                ? ValueType.LONG
-                : bits <= HUGE_BITS ? Scalar.of(Kind.HUGE) : ValueType.TEXT;
+                ? SqlValueType.LONG
+                : bits <= HUGE_BITS ? Scalar.of(Kind.HUGE) : SqlValueType.TEXT;
     }
 
     /** Whether a double changes a number that was written as an integer or a decimal. */
-    static boolean isRounded(String number, ValueType written) {
+    static boolean isRounded(String number, SqlValueType written) {
         boolean isExact =
                 isInteger(number) || written instanceof Scalar scalar && scalar.precision() > 0;
         if (number.length() <= DOUBLE_DIGITS || !isExact || !NUMBER.matcher(number).matches()) {
@@ -56,13 +56,14 @@ final class Scalars {
     }
 
     /** Null if the column's type does not hold the value. */
-    static @Nullable String text(Object value, ValueType written, Scalar column) {
+    static @Nullable String text(Object value, SqlValueType written, Scalar column) {
         long perSecond = written instanceof Scalar scalar ? scalar.perSecond() : 0;
         return switch (column.kind()) {
             case ANY, JSON -> JsonMapper.shared().writeValueAsString(value);
             case BOOLEAN -> value instanceof Boolean ? value.toString() : null;
             case TEXT -> {
-                String time = perSecond > 0 ? Times.text(value, written, (Scalar) written) : null;
+                String time =
+                        perSecond > 0 ? SqlTimes.text(value, written, (Scalar) written) : null;
                 yield time != null
                         ? time
                         : value instanceof String text
@@ -71,25 +72,25 @@ final class Scalars {
             }
             case LONG, UNSIGNED_LONG, HUGE, DECIMAL, DOUBLE -> number(value, column);
             case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMP_NANOS, DURATION ->
-                    Times.text(value, written, column);
+                    SqlTimes.text(value, written, column);
         };
     }
 
     /** Protobuf writes 64-bit integers as strings, and all formats do so with NaN. */
     private static @Nullable String number(Object value, Scalar column) {
-        if (!(value instanceof JsonText) && !(value instanceof String)) {
+        if (!(value instanceof RawJsonValue) && !(value instanceof String)) {
             return null;
         }
         String text = value.toString();
         if (column.kind() == Kind.DOUBLE) {
             boolean isNumber =
-                    value instanceof JsonText
+                    value instanceof RawJsonValue
                             || NON_FINITE.contains(text)
                             || NUMBER.matcher(text).matches();
             return isNumber ? Double.toString(Double.parseDouble(text)) : null;
         }
         boolean isShortInteger =
-                value instanceof JsonText && text.length() <= LONG_DIGITS && isInteger(text);
+                value instanceof RawJsonValue && text.length() <= LONG_DIGITS && isInteger(text);
         if (isShortInteger && column.kind() == Kind.LONG) {
             return text;
         }

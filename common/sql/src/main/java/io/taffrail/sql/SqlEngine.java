@@ -22,7 +22,7 @@ public final class SqlEngine implements AutoCloseable {
 
     private static final String INTERRUPTED = "INTERRUPT Error";
 
-    private final Topics topics;
+    private final ReadableTopics topics;
     private final RecordsFunction records;
     private final Connection engine;
     private final StatementParser parser;
@@ -32,7 +32,7 @@ public final class SqlEngine implements AutoCloseable {
     /**
      * @throws SqlFailure if DuckDB cannot run on this platform
      */
-    public SqlEngine(Topics topics, EngineLimits limits) {
+    public SqlEngine(ReadableTopics topics, EngineLimits limits) {
         this.topics = topics;
         this.records = new RecordsFunction(limits.threads());
         try {
@@ -82,14 +82,15 @@ public final class SqlEngine implements AutoCloseable {
 
     /**
      * Runs one statement, and stops early if the sink wants no more rows.
+     *
      * @throws SqlFailure if the statement fails
      * @throws RuntimeException whatever a record reader threw
      */
     public void run(String statement, ResultSink sink) {
         try {
             JsonNode tree = parser.parse(statement);
-            TopicViews.Bound bound =
-                    new TopicViews(topics, records, parser, tree, statement).bind();
+            TopicViewBinder.Bound bound =
+                    new TopicViewBinder(topics, records, parser, tree, statement).bind();
             var result = new TextResult(bound.columns());
             try {
                 execute(

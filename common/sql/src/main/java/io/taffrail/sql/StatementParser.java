@@ -45,6 +45,7 @@ record StatementParser(Connection engine) {
 
     /**
      * The statement's parse tree.
+     *
      * @throws SqlFailure if there is not exactly one statement, or it is not read-only
      * @throws SQLException if it cannot be parsed
      */
@@ -57,12 +58,12 @@ record StatementParser(Connection engine) {
                             + statement.substring(explain.end()));
         }
         JsonNode tree = tree(statement);
-        if (isOther(tree)) {
+        if (isNonQuery(tree)) {
             // DESCRIBE, SHOW and SUMMARIZE parse as queries in the position of a table.
             JsonNode asTable = tree("FROM (" + END.matcher(statement).replaceFirst("") + "\n)");
             tree = asTable.path("error").asBoolean(true) ? tree : asTable;
         }
-        if (isOther(tree) || objects(tree).anyMatch(StatementParser::writes)) {
+        if (isNonQuery(tree) || objects(tree).anyMatch(StatementParser::writes)) {
             throw new SqlFailure(
                     "only read-only statements are supported: SELECT, WITH, FROM, DESCRIBE, SUMMARIZE, SHOW"
                             + " TABLES and EXPLAIN");
@@ -150,13 +151,13 @@ record StatementParser(Connection engine) {
     }
 
     /** Whether the statement parses, but is not a query. */
-    private static boolean isOther(JsonNode tree) {
+    private static boolean isNonQuery(JsonNode tree) {
         return tree.path("error").asBoolean(false)
                 && !tree.path("error_type").asString("").equals("parser");
     }
 
     private JsonNode tree(String statement) throws SQLException {
-        String tree = ask("SELECT json_serialize_sql(?::VARCHAR)", statement);
+        String tree = queryCell("SELECT json_serialize_sql(?::VARCHAR)", statement);
         try {
             return TREES.readTree(tree);
         } catch (JacksonException e) {
@@ -166,11 +167,11 @@ record StatementParser(Connection engine) {
     }
 
     /** Runs a query and returns its only cell as text. */
-    String ask(String question, String parameter) throws SQLException {
-        try (PreparedStatement asked = engine.prepareStatement(question)) {
-            asked.setString(1, parameter);
-            try (ResultSet answer = asked.executeQuery()) {
-                return answer.next() ? String.valueOf(answer.getString(1)) : "";
+    String queryCell(String query, String parameter) throws SQLException {
+        try (PreparedStatement prepared = engine.prepareStatement(query)) {
+            prepared.setString(1, parameter);
+            try (ResultSet response = prepared.executeQuery()) {
+                return response.next() ? String.valueOf(response.getString(1)) : "";
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.taffrail.sql;
 
 import io.taffrail.sql.Column.Place;
-import io.taffrail.sql.ValueType.Kind;
-import io.taffrail.sql.ValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Kind;
+import io.taffrail.sql.SqlValueType.Scalar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,16 +25,16 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
             TopicSample sample, FieldUse row, Map<String, String> copies, Set<FieldUse> retyped) {
         List<Column> head =
                 List.of(
-                        own("partition", ValueType.LONG, Place.PARTITION),
-                        own("offset", ValueType.LONG, Place.OFFSET),
+                        own("partition", SqlValueType.LONG, Place.PARTITION),
+                        own("offset", SqlValueType.LONG, Place.OFFSET),
                         own("timestamp", Scalar.of(Kind.TIMESTAMP), Place.TIMESTAMP),
-                        own("key", ValueType.TEXT, Place.KEY));
+                        own("key", SqlValueType.TEXT, Place.KEY));
         List<Column> tail =
                 List.of(
-                        own("headers", ValueType.JSON, Place.HEADERS),
+                        own("headers", SqlValueType.JSON, Place.HEADERS),
                         own(
                                 "value",
-                                sample.isJson() ? ValueType.JSON : ValueType.TEXT,
+                                sample.isJson() ? SqlValueType.JSON : SqlValueType.TEXT,
                                 Place.VALUE));
         row.field("value")
                 .comparedFields("value")
@@ -45,8 +45,8 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
         tail.forEach(column -> taken.put(column.name(), column));
         List<Column> all = new ArrayList<>(head);
         List<FieldUse> retypable = new ArrayList<>();
-        Map<String, Shape> fields =
-                Shape.withSpellings(
+        Map<String, FieldShape> fields =
+                FieldShape.withSpellings(
                         sample.fields(),
                         sample.spellings(),
                         name ->
@@ -72,7 +72,7 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
             }
             for (String suffix : suffixes) {
                 var choice = new TypeChoice(retyped, !suffix.isEmpty());
-                ValueType type = choice.column(name, shape, row.field(name + suffix));
+                SqlValueType type = choice.column(name, shape, row.field(name + suffix));
                 var column = new Column(name, suffix, type, Place.FIELD, choice.warnings());
                 taken.putIfAbsent(name, column);
                 (suffix.isEmpty() ? all : hidden).add(column);
@@ -84,7 +84,7 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
         return new TableColumns(List.copyOf(all), List.copyOf(retypable));
     }
 
-    private static Column own(String name, ValueType type, Place place) {
+    private static Column own(String name, SqlValueType type, Place place) {
         return new Column(name, "", type, place, new ArrayList<>());
     }
 

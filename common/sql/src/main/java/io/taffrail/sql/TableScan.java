@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One scan of a topic.
+ *
  * @param used the columns that the statement needs, in the order of the engine's vectors
  */
-record TableScan(TopicTable table, List<Column> used, Supplier<RecordReader> readers) {
+record TableScan(SqlTable table, List<Column> used, Supplier<RecordReader> readers) {
 
     /** The state of one thread of the scan. The engine closes it even if the statement fails. */
     static final class Part implements DuckDBTableFunctionState {
@@ -23,11 +24,12 @@ record TableScan(TopicTable table, List<Column> used, Supplier<RecordReader> rea
 
         private @Nullable RecordReader reader;
         private @Nullable RowWriter rows;
-        private List<TopicRecord> records = List.of();
+        private List<ScannedRecord> records = List.of();
         private int next;
 
         /**
          * Fills the engine's vectors with the next records.
+         *
          * @return the number of records; 0 at the end
          */
         int fill(TableScan scan, DuckDBDataChunkWriter chunk) {
@@ -50,7 +52,7 @@ record TableScan(TopicTable table, List<Column> used, Supplier<RecordReader> rea
                         break;
                     }
                 }
-                TopicRecord record = records.get(next++);
+                ScannedRecord record = records.get(next++);
                 bytes += record.bytes();
                 to.write(record, count++);
             }

@@ -23,7 +23,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
     private static final String TIME = "timestamp";
 
     /** Functions whose result is stable within a statement, and nearly the same a moment later. */
-    private static final Set<String> STEADY =
+    private static final Set<String> STABLE_FUNCTIONS =
             Set.of(
                     "-",
                     "+",
@@ -38,7 +38,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
                     "epoch_ms",
                     "to_timestamp");
 
-    private static final Set<String> STEADY_CLASSES =
+    private static final Set<String> STABLE_CLASSES =
             Set.of("CONSTANT", "FUNCTION", "CAST", "TYPE");
 
     private static final Set<String> QUERIES =
@@ -59,7 +59,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
                     && !isSampled(query)) {
                 for (JsonNode condition : conditions(query.path("where_clause"))) {
                     JsonNode bound = lowerBound(condition, from);
-                    if (isSteady(bound)) {
+                    if (isStable(bound)) {
                         return evaluate(bound);
                     }
                 }
@@ -123,14 +123,14 @@ record TimeBound(StatementParser parser, JsonNode statement) {
         return isOwn && names.path(names.size() - 1).asString("").equalsIgnoreCase(TIME);
     }
 
-    private static boolean isSteady(JsonNode expression) {
+    private static boolean isStable(JsonNode expression) {
         return expression.isObject()
                 && expression.findValuesAsString("class").stream()
-                        .allMatch(STEADY_CLASSES::contains)
+                        .allMatch(STABLE_CLASSES::contains)
                 && expression.findValuesAsString("function_name").stream()
                         .map(name -> name.toLowerCase(Locale.ROOT))
                         .allMatch(name ->
-                                STEADY.contains(name)
+                                STABLE_FUNCTIONS.contains(name)
                                         || name.startsWith("to_") && !name.equals("to_json"));
     }
 
@@ -141,16 +141,18 @@ record TimeBound(StatementParser parser, JsonNode statement) {
     private OptionalLong evaluate(JsonNode expression) throws SQLException {
         JsonNode one =
                 JsonMapper.shared()
-                        .readTree(parser.ask("SELECT json_serialize_sql(?::VARCHAR)", "SELECT 1"));
+                        .readTree(
+                                parser.queryCell(
+                                        "SELECT json_serialize_sql(?::VARCHAR)", "SELECT 1"));
         if (one.path("statements").path(0).path("node").path("select_list")
                 instanceof ArrayNode selected) {
             selected.set(0, ((ObjectNode) expression).deepCopy());
         }
-        String select = parser.ask("SELECT json_deserialize_sql(?::JSON)", one.toString());
+        String select = parser.queryCell("SELECT json_deserialize_sql(?::JSON)", one.toString());
         try {
             return OptionalLong.of(
                     Long.parseLong(
-                            parser.ask(
+                            parser.queryCell(
                                     "SELECT epoch_ms(CAST(bound AS TIMESTAMPTZ)) FROM ("
                                             + select
                                             + ") AS t(bound) WHERE ?::VARCHAR = ''",

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public interface TopicLog {
 
     /** A sample of the topic's newest records, from which its columns are inferred. */
-    List<TopicRecord> newest();
+    List<ScannedRecord> newest();
 
     /** The description of the newest schema of the topic's values, or null if it has none. */
     @Nullable String valueType();

@@ -1,7 +1,7 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ValueType.Struct;
-import io.taffrail.sql.ValueType.Union;
+import io.taffrail.sql.SqlValueType.Struct;
+import io.taffrail.sql.SqlValueType.Union;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,22 +12,22 @@ import tools.jackson.core.JacksonException;
  * What the newest schema and the newest records show of a topic's values.
  *
  * @param newest the type in the newest schema
- * @param spellings see {@link Shape#spellings}
+ * @param spellings see {@link FieldShape#spellings}
  * @param isJson whether all values are JSON objects or arrays
  */
 record TopicSample(
-        ValueType newest,
-        Map<String, Shape> fields,
+        SqlValueType newest,
+        Map<String, FieldShape> fields,
         Map<String, String> spellings,
         boolean isJson) {
 
     /** For a statement that reads no column. */
-    static final TopicSample NONE = new TopicSample(ValueType.ANY, Map.of(), Map.of(), false);
+    static final TopicSample NONE = new TopicSample(SqlValueType.ANY, Map.of(), Map.of(), false);
 
     static TopicSample of(TopicLog log, TypeDescriptions types, FieldUse row) {
-        ValueType newest = types.parse(log.valueType());
-        List<TopicRecord> records = log.newest();
-        var shape = new Shape();
+        SqlValueType newest = types.parse(log.valueType());
+        List<ScannedRecord> records = log.newest();
+        var shape = new FieldShape();
         shape.declare(
                 newest instanceof Union file && file.isMessages()
                         ? usedMessages(file, records, types)
@@ -40,13 +40,13 @@ record TopicSample(
                         .map(type -> ((Struct) type).name())
                         .distinct()
                         .count();
-        boolean mayBeMixed = messages > 1 && newest.equals(ValueType.ANY);
+        boolean mayBeMixed = messages > 1 && newest.equals(SqlValueType.ANY);
         if (mayBeMixed || messages > 0 && row.field(TypedValue.BRANCH_FIELD).isNamed()) {
             shape.declareBranchField();
         }
         boolean isJson = shape.fields != null || shape.items != null || shape.mapValues != null;
         boolean isText = false;
-        for (TopicRecord record : records) {
+        for (ScannedRecord record : records) {
             if (record.value() != null) {
                 Object value = parse(record);
                 boolean isContainer = value instanceof Map || value instanceof List;
@@ -83,22 +83,22 @@ record TopicSample(
 
     /** The messages of a Protobuf file that the records have, or else its first. */
     private static Union usedMessages(
-            Union file, List<TopicRecord> records, TypeDescriptions types) {
-        Map<String, ValueType> used = new LinkedHashMap<>();
-        for (TopicRecord record : records) {
+            Union file, List<ScannedRecord> records, TypeDescriptions types) {
+        Map<String, SqlValueType> used = new LinkedHashMap<>();
+        for (ScannedRecord record : records) {
             var value = new TypedValue(parse(record), types.parse(record.valueType()), file);
             if (value.branch().newest() instanceof Struct message) {
                 used.put(message.name(), message);
             }
         }
         if (used.isEmpty()) {
-            Map.Entry<String, ValueType> first = file.branches().entrySet().iterator().next();
+            Map.Entry<String, SqlValueType> first = file.branches().entrySet().iterator().next();
             used.put(first.getKey(), first.getValue());
         }
         return new Union(used, true);
     }
 
-    private static @Nullable Object parse(TopicRecord record) {
+    private static @Nullable Object parse(ScannedRecord record) {
         byte[] value = record.value();
         try {
             return value == null ? null : JsonTree.parse(value);

@@ -1,12 +1,12 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.Reference.Way;
-import io.taffrail.sql.ValueType.Field;
-import io.taffrail.sql.ValueType.Kind;
-import io.taffrail.sql.ValueType.ListOf;
-import io.taffrail.sql.ValueType.MapOf;
-import io.taffrail.sql.ValueType.Scalar;
-import io.taffrail.sql.ValueType.Struct;
+import io.taffrail.sql.ColumnReference.Usage;
+import io.taffrail.sql.SqlValueType.Field;
+import io.taffrail.sql.SqlValueType.Kind;
+import io.taffrail.sql.SqlValueType.ListOf;
+import io.taffrail.sql.SqlValueType.MapOf;
+import io.taffrail.sql.SqlValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Struct;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,8 +55,8 @@ final class TypeChoice {
         return warnings;
     }
 
-    ValueType column(String name, Shape shape, FieldUse use) {
-        ValueType type = choose(name, shape, use, false);
+    SqlValueType column(String name, FieldShape shape, FieldUse use) {
+        SqlValueType type = choose(name, shape, use, false);
         if (parts <= PARTS_MAX) {
             return type;
         }
@@ -64,15 +64,15 @@ final class TypeChoice {
         return json("%s has more than %,d nested fields".formatted(name, PARTS_MAX));
     }
 
-    private ValueType choose(String path, Shape shape, FieldUse use, boolean isNested) {
+    private SqlValueType choose(String path, FieldShape shape, FieldUse use, boolean isNested) {
         parts++;
         long kinds = shape.kinds();
         boolean isScalar = kinds == 1 && shape.scalar != null;
         if (kinds == 0 && !isNested) {
-            return ValueType.TEXT;
+            return SqlValueType.TEXT;
         }
-        boolean isJson = use.is(Way.JSON) && (isNested || !isScalar);
-        if (isJson || !isScalar && use.is(Way.TEXT) && (kinds > 0 || !use.fields().isEmpty())) {
+        boolean isJson = use.is(Usage.JSON) && (isNested || !isScalar);
+        if (isJson || !isScalar && use.is(Usage.TEXT) && (kinds > 0 || !use.fields().isEmpty())) {
             return stored(path, use);
         }
         if (kinds == 0) {
@@ -80,18 +80,18 @@ final class TypeChoice {
         }
         if (kinds > 1 || shape.hasMixedScalars) {
             warnings.add(Warnings.mixedTypes(path));
-            return !isNested && isScalar || isText(use) ? ValueType.TEXT : ValueType.JSON;
+            return !isNested && isScalar || isText(use) ? SqlValueType.TEXT : SqlValueType.JSON;
         }
         if (shape.scalar != null) {
             return scalar(path, shape, shape.scalar, use, isNested);
         }
-        if (use.isTyped() || use.is(Way.BECOMES_JSON) || use.is(Way.CAST)) {
+        if (use.isTyped() || use.is(Usage.BECOMES_JSON) || use.is(Usage.CAST)) {
             retypable.add(use);
         }
-        if (use.is(Way.BECOMES_JSON)) {
+        if (use.is(Usage.BECOMES_JSON)) {
             if (!retyped.contains(use)) {
-                return use.fields().isEmpty() && !use.is(Way.COMPARED) && shape.items == null
-                        ? ValueType.JSON
+                return use.fields().isEmpty() && !use.is(Usage.COMPARED) && shape.items == null
+                        ? SqlValueType.JSON
                         : shared(path);
             }
             warnings.add(
@@ -110,36 +110,36 @@ final class TypeChoice {
     }
 
     /** For a JSON operator or a cast to text that has no copy of the column to itself. */
-    private ValueType stored(String path, FieldUse use) {
-        return use.isTyped() || !use.fields().isEmpty() ? shared(path) : ValueType.JSON;
+    private SqlValueType stored(String path, FieldUse use) {
+        return use.isTyped() || !use.fields().isEmpty() ? shared(path) : SqlValueType.JSON;
     }
 
-    private ValueType shared(String path) {
+    private SqlValueType shared(String path) {
         warnings.add(
                 "%s is read as stored JSON in the whole statement, so its values are compared as JSON and its arrays start at 0. For typed values, use JSON operators and casts only in the query that reads the topic, and list its columns."
                         .formatted(path));
-        return ValueType.JSON;
+        return SqlValueType.JSON;
     }
 
     /** For a nested field of which the sample has no value. */
-    private ValueType unknown(String reason, FieldUse use) {
-        if (!use.is(Way.JSON) && isText(use)) {
+    private SqlValueType unknown(String reason, FieldUse use) {
+        if (!use.is(Usage.JSON) && isText(use)) {
             // The scan warns of each value that is not a string.
-            return ValueType.TEXT;
+            return SqlValueType.TEXT;
         }
-        return use.isTyped() || !use.fields().isEmpty() ? json(reason) : ValueType.JSON;
+        return use.isTyped() || !use.fields().isEmpty() ? json(reason) : SqlValueType.JSON;
     }
 
     /** Whether a field without a single type is text. It is JSON if the statement then binds. */
     private boolean isText(FieldUse use) {
-        if (!use.fields().isEmpty() || !use.isTyped() && !use.is(Way.TEXT)) {
+        if (!use.fields().isEmpty() || !use.isTyped() && !use.is(Usage.TEXT)) {
             return false;
         }
         retypable.add(use);
         return !retyped.contains(use);
     }
 
-    private ValueType list(String path, Shape items, FieldUse use) {
+    private SqlValueType list(String path, FieldShape items, FieldUse use) {
         if (use.isIndexedFromZero()) {
             return json("The statement uses index 0 of %s, whose list starts at 1".formatted(path));
         }
@@ -154,17 +154,18 @@ final class TypeChoice {
                         true));
     }
 
-    private ValueType json(String reason) {
+    private SqlValueType json(String reason) {
         warnings.add(reason + ", so it is read as JSON. Cast its values before you compare them.");
-        return ValueType.JSON;
+        return SqlValueType.JSON;
     }
 
-    private Scalar scalar(String path, Shape shape, Scalar type, FieldUse use, boolean isNested) {
+    private Scalar scalar(
+            String path, FieldShape shape, Scalar type, FieldUse use, boolean isNested) {
         Scalar apparent = shape.apparent == null ? type : shape.apparent;
         boolean isCast =
-                use.is(Way.TEXT)
-                        || use.is(Way.NUMBER)
-                        || use.is(Way.CAST) && type.kind() != Kind.DURATION;
+                use.is(Usage.TEXT)
+                        || use.is(Usage.NUMBER)
+                        || use.is(Usage.CAST) && type.kind() != Kind.DURATION;
         if (type.kind() == Kind.TEXT && apparent.kind().isTime()) {
             if (!isNested || shape.hasSchemaText || shape.hasNanos) {
                 return either(path, use, type, apparent);
@@ -172,14 +173,14 @@ final class TypeChoice {
             return isCast ? cast(path, use, type, apparent) : either(path, use, apparent, type);
         }
         if (type.kind().isTime()) {
-            Scalar stored = type.perSecond() > 0 ? ValueType.LONG : ValueType.TEXT;
-            if (use.is(Way.MILLIS) && type.perSecond() == MILLIS && type.kind() != Kind.TIME) {
+            Scalar stored = type.perSecond() > 0 ? SqlValueType.LONG : SqlValueType.TEXT;
+            if (use.is(Usage.MILLIS) && type.perSecond() == MILLIS && type.kind() != Kind.TIME) {
                 warnings.add(
                         "epoch_ms(%s) converts the stored number to a time. For the number, use %<s::BIGINT."
                                 .formatted(path));
                 return cast(path, use, stored, type);
             }
-            boolean isStored = type.perSecond() > 0 ? use.is(Way.NUMBER) : isCast;
+            boolean isStored = type.perSecond() > 0 ? use.is(Usage.NUMBER) : isCast;
             return isStored ? cast(path, use, stored, type) : either(path, use, type, stored);
         }
         // JSON Schema does not limit the digits of an integer or a number.
@@ -195,7 +196,7 @@ final class TypeChoice {
     /** A cast of a time starts from the stored string or number. */
     private Scalar cast(String path, FieldUse use, Scalar stored, Scalar time) {
         Scalar type = either(path, use, stored, time);
-        if (type.equals(stored) && (use.isTyped() || use.is(Way.PASSED))) {
+        if (type.equals(stored) && (use.isTyped() || use.is(Usage.PASSED))) {
             warnings.add(
                     "%s is read as the stored %s in the whole statement. For a time, cast it only in the query that reads the topic."
                             .formatted(path, stored.sql()));
@@ -216,14 +217,15 @@ final class TypeChoice {
         return alternative;
     }
 
-    private ValueType map(String path, Scalar keys, Shape values, FieldUse use) {
+    private SqlValueType map(String path, Scalar keys, FieldShape values, FieldUse use) {
         return new MapOf(keys, choose(FieldUse.path(path, "*"), values, use.mergedFields(), true));
     }
 
-    private ValueType object(String path, Shape shape, Map<String, Shape> all, FieldUse use) {
+    private SqlValueType object(
+            String path, FieldShape shape, Map<String, FieldShape> all, FieldUse use) {
         boolean isSparse = shape.fieldValues < FIELD_FREQUENCY_MIN * shape.objects * all.size();
         if (!shape.isDeclared && (all.size() > STRUCT_FIELDS_MAX || isSparse)) {
-            Shape values = shape.mergedFields();
+            FieldShape values = shape.mergedFields();
             boolean isUniform =
                     !values.hasMixedScalars
                             && Stream.of(values.scalar, values.fields, values.items)
@@ -232,12 +234,12 @@ final class TypeChoice {
                                     == 1;
             boolean hasDataKeys = all.size() > 1 / FIELD_FREQUENCY_MIN && isUniform;
             if (hasDataKeys || all.size() > STRUCT_FIELDS_MAX) {
-                return map(path, ValueType.TEXT, values, use);
+                return map(path, SqlValueType.TEXT, values, use);
             }
         }
         Map<String, Field> fields = new LinkedHashMap<>();
         Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        Shape.withSpellings(all, shape.spellings, name -> use.field(name).isNamed())
+        FieldShape.withSpellings(all, shape.spellings, name -> use.field(name).isNamed())
                 .forEach((name, field) -> {
                     if (!Names.isUsable(name)
                             || (isCopy || field.isRetired) && !use.field(name).isNamed()) {
@@ -258,14 +260,16 @@ final class TypeChoice {
                     && !name.equals(FieldUse.ELEMENT)
                     && !spellings.containsKey(name)) {
                 String below = FieldUse.path(path, name);
-                ValueType type =
-                        !named.is(Way.JSON) && isText(named) ? ValueType.TEXT : ValueType.JSON;
+                SqlValueType type =
+                        !named.is(Usage.JSON) && isText(named)
+                                ? SqlValueType.TEXT
+                                : SqlValueType.JSON;
                 warnings.add(
                         "%s is in neither the schema nor the newest records, so it is read as %s. Check its name, and cast it to compare numbers."
                                 .formatted(below, type.sql()));
                 fields.put(name, Field.of(name, type));
             }
         }
-        return fields.isEmpty() ? ValueType.JSON : new Struct("", List.of(), fields);
+        return fields.isEmpty() ? SqlValueType.JSON : new Struct("", List.of(), fields);
     }
 }

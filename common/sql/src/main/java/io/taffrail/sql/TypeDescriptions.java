@@ -1,13 +1,13 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ValueType.Field;
-import io.taffrail.sql.ValueType.Kind;
-import io.taffrail.sql.ValueType.ListOf;
-import io.taffrail.sql.ValueType.MapOf;
-import io.taffrail.sql.ValueType.Scalar;
-import io.taffrail.sql.ValueType.Struct;
-import io.taffrail.sql.ValueType.Symbols;
-import io.taffrail.sql.ValueType.Union;
+import io.taffrail.sql.SqlValueType.Field;
+import io.taffrail.sql.SqlValueType.Kind;
+import io.taffrail.sql.SqlValueType.ListOf;
+import io.taffrail.sql.SqlValueType.MapOf;
+import io.taffrail.sql.SqlValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Struct;
+import io.taffrail.sql.SqlValueType.Symbols;
+import io.taffrail.sql.SqlValueType.Union;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -31,16 +31,16 @@ final class TypeDescriptions {
     /** A decimal with more digits than DuckDB has keeps at least 20 before the point. */
     private static final int WIDE_SCALE_MAX = 18;
 
-    private final Map<String, ValueType> known = new ConcurrentHashMap<>();
+    private final Map<String, SqlValueType> known = new ConcurrentHashMap<>();
 
-    ValueType parse(@Nullable String description) {
+    SqlValueType parse(@Nullable String description) {
         return description == null
-                ? ValueType.ANY
+                ? SqlValueType.ANY
                 : known.computeIfAbsent(
                         description, text -> type(JsonMapper.shared().readTree(text)));
     }
 
-    private static ValueType type(JsonNode type) {
+    private static SqlValueType type(JsonNode type) {
         return switch (type.path("type").asString()) {
             case "record" -> struct(type);
             case "list" -> new ListOf(type(type.path("items")));
@@ -120,10 +120,10 @@ final class TypeDescriptions {
                 fields);
     }
 
-    private static ValueType union(JsonNode type, boolean isMessages) {
-        Map<String, ValueType> branches = new LinkedHashMap<>();
+    private static SqlValueType union(JsonNode type, boolean isMessages) {
+        Map<String, SqlValueType> branches = new LinkedHashMap<>();
         type.path("branches").forEachEntry((name, branch) -> branches.put(name, type(branch)));
-        ValueType first = branches.values().stream().findFirst().orElse(ValueType.ANY);
+        SqlValueType first = branches.values().stream().findFirst().orElse(SqlValueType.ANY);
         // JSON names a union's only branch at most where its value is an object.
         boolean mayBeNamed = !isMessages && (first instanceof Struct || first instanceof MapOf);
         return branches.size() > 1 || mayBeNamed ? new Union(branches, isMessages) : first;

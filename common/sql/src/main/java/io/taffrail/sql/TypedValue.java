@@ -1,12 +1,12 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ValueType.Field;
-import io.taffrail.sql.ValueType.ListOf;
-import io.taffrail.sql.ValueType.MapOf;
-import io.taffrail.sql.ValueType.Scalar;
-import io.taffrail.sql.ValueType.Struct;
-import io.taffrail.sql.ValueType.Symbols;
-import io.taffrail.sql.ValueType.Union;
+import io.taffrail.sql.SqlValueType.Field;
+import io.taffrail.sql.SqlValueType.ListOf;
+import io.taffrail.sql.SqlValueType.MapOf;
+import io.taffrail.sql.SqlValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Struct;
+import io.taffrail.sql.SqlValueType.Symbols;
+import io.taffrail.sql.SqlValueType.Union;
 import java.util.Comparator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param written its type in the schema that the record was written with
  * @param newest its type in the topic's newest schema
  */
-record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
+record TypedValue(@Nullable Object value, SqlValueType written, SqlValueType newest) {
 
     /** The field that names the branch of a union of records. */
     static final String BRANCH_FIELD = "_type";
@@ -46,19 +46,19 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
             return this;
         }
         // A record without a schema may have been written in the form of the newest one.
-        ValueType type = written.equals(ValueType.ANY) ? newest : written;
+        SqlValueType type = written.equals(SqlValueType.ANY) ? newest : written;
         if (!(type instanceof Union union)) {
             return new TypedValue(value, type, newestBranch(type));
         }
-        ValueType named = Branches.named(union, value);
+        SqlValueType named = Branches.named(union, value);
         if (named != null && value instanceof Map<?, ?> object) {
             return new TypedValue(object.values().iterator().next(), named, newestBranch(named));
         }
-        ValueType best = Branches.best(union, value);
+        SqlValueType best = Branches.best(union, value);
         return new TypedValue(value, written instanceof Union ? best : written, newestBranch(best));
     }
 
-    private ValueType newestBranch(ValueType like) {
+    private SqlValueType newestBranch(SqlValueType like) {
         if (!(newest instanceof Union union)) {
             return newest;
         }
@@ -66,18 +66,18 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
             return union.branches().values().iterator().next();
         }
         if (like instanceof Struct struct) {
-            ValueType same = union.branches().get(struct.name());
+            SqlValueType same = union.branches().get(struct.name());
             return same != null
                     ? same
                     : union.branches().values().stream()
                             .filter(branch ->
                                     branch instanceof Struct renamed && renamed.succeeds(struct))
                             .findFirst()
-                            .orElse(ValueType.ANY);
+                            .orElse(SqlValueType.ANY);
         }
         Symbols symbols = symbols(like);
         if (symbols != null && !union.isMessages()) {
-            return union.branches().getOrDefault(symbols.name(), ValueType.ANY);
+            return union.branches().getOrDefault(symbols.name(), SqlValueType.ANY);
         }
         if (union.isMessages()) {
             return union.branches().values().iterator().next();
@@ -87,13 +87,13 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
             return union.branches().values().stream()
                     .filter(branch -> bytes(branch) != null)
                     .min(Comparator.comparing(branch -> bytes(branch) != bytes(like)))
-                    .orElse(ValueType.ANY);
+                    .orElse(SqlValueType.ANY);
         }
         return union.branches().values().stream()
                 .filter(branch -> !(branch instanceof Scalar))
                 .filter(branch -> branch.getClass() == like.getClass())
                 .findFirst()
-                .orElse(ValueType.ANY);
+                .orElse(SqlValueType.ANY);
     }
 
     /** A scalar as the newest schema reads it: an enum's symbol, or bytes that are now a string. */
@@ -122,11 +122,11 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
         return stored;
     }
 
-    private static @Nullable TextEncoding bytes(ValueType type) {
+    private static @Nullable TextEncoding bytes(SqlValueType type) {
         return type instanceof Scalar scalar ? scalar.bytes() : null;
     }
 
-    private static @Nullable Symbols symbols(ValueType type) {
+    private static @Nullable Symbols symbols(SqlValueType type) {
         return type instanceof Scalar scalar ? scalar.symbols() : null;
     }
 
@@ -135,28 +135,28 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
         return new TypedValue(element, elementType(written), elementType(newest));
     }
 
-    private static ValueType elementType(ValueType type) {
+    private static SqlValueType elementType(SqlValueType type) {
         return switch (type) {
             case ListOf list -> list.items();
             case MapOf map -> map.values();
-            case Scalar _, Struct _, Union _ -> ValueType.ANY;
+            case Scalar _, Struct _, Union _ -> SqlValueType.ANY;
         };
     }
 
     /** The type that a schema gives to the field with that name. */
-    static ValueType fieldType(ValueType type, String name) {
+    static SqlValueType fieldType(SqlValueType type, String name) {
         Field field = declared(type, name);
         return field == null ? elementType(type) : field.type();
     }
 
-    static @Nullable Field declared(ValueType type, String name) {
+    static @Nullable Field declared(SqlValueType type, String name) {
         return type instanceof Struct struct ? struct.fields().get(name) : null;
     }
 
     /** The field of this object that the newest schema calls {@code name}. */
     TypedValue field(String name) {
         Field wanted = wanted(name);
-        ValueType type = wanted == null ? elementType(newest) : wanted.type();
+        SqlValueType type = wanted == null ? elementType(newest) : wanted.type();
         if (!(value instanceof Map<?, ?> object)) {
             return new TypedValue(null, type, type);
         }
@@ -165,13 +165,13 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
             return new TypedValue(object.get(stored), fieldType(written, stored), type);
         }
         if (wanted == null && name.equals(BRANCH_FIELD)) {
-            ValueType named =
+            SqlValueType named =
                     written instanceof Struct old
                                     && !(newest instanceof Struct current && current.succeeds(old))
                             ? written
                             : newest;
             if (named instanceof Struct struct && !struct.name().isEmpty()) {
-                return new TypedValue(struct.name(), ValueType.TEXT, ValueType.TEXT);
+                return new TypedValue(struct.name(), SqlValueType.TEXT, SqlValueType.TEXT);
             }
         }
         return new TypedValue(wanted == null ? null : wanted.defaultValue(), type, type);

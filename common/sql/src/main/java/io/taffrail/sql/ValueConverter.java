@@ -1,11 +1,11 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ValueType.Field;
-import io.taffrail.sql.ValueType.Kind;
-import io.taffrail.sql.ValueType.ListOf;
-import io.taffrail.sql.ValueType.MapOf;
-import io.taffrail.sql.ValueType.Scalar;
-import io.taffrail.sql.ValueType.Struct;
+import io.taffrail.sql.SqlValueType.Field;
+import io.taffrail.sql.SqlValueType.Kind;
+import io.taffrail.sql.SqlValueType.ListOf;
+import io.taffrail.sql.SqlValueType.MapOf;
+import io.taffrail.sql.SqlValueType.Scalar;
+import io.taffrail.sql.SqlValueType.Struct;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,17 +36,17 @@ final class ValueConverter {
 
     @Nullable String text(TypedValue value, Column column) {
         Object converted = convert(column.name(), value, column.type());
-        if (converted instanceof String text && !column.type().equals(ValueType.JSON)) {
+        if (converted instanceof String text && !column.type().equals(SqlValueType.JSON)) {
             return text;
         }
         return converted == null ? null : JsonMapper.shared().writeValueAsString(converted);
     }
 
-    private @Nullable Object convert(String step, TypedValue stored, ValueType type) {
+    private @Nullable Object convert(String step, TypedValue stored, SqlValueType type) {
         if (stored.value() == null) {
             return null;
         }
-        if (type.equals(ValueType.JSON)) {
+        if (type.equals(SqlValueType.JSON)) {
             return stored.value();
         }
         path.add(step);
@@ -69,7 +69,7 @@ final class ValueConverter {
         return converted;
     }
 
-    private @Nullable String scalar(Object value, ValueType written, Scalar type) {
+    private @Nullable String scalar(Object value, SqlValueType written, Scalar type) {
         String text = Scalars.text(value, written, type);
         if (text != null
                 && type.kind() == Kind.DOUBLE
@@ -80,7 +80,7 @@ final class ValueConverter {
                 && type.kind().isTime()
                 && type.kind() != Kind.TIMESTAMP_NANOS
                 && value instanceof String time
-                && Times.hasNanos(time)) {
+                && SqlTimes.hasNanos(time)) {
             warnings.addTruncated(path());
         }
         if (type.kind() == Kind.TEXT && !(value instanceof String)) {
@@ -111,7 +111,7 @@ final class ValueConverter {
     private @Nullable Object map(Map<?, ?> object, TypedValue typed, MapOf type) {
         Map<String, @Nullable Object> entries = new LinkedHashMap<>();
         for (Map.Entry<?, ?> each : object.entrySet()) {
-            String key = Scalars.text(each.getKey(), ValueType.ANY, type.keys());
+            String key = Scalars.text(each.getKey(), SqlValueType.ANY, type.keys());
             if (key == null) {
                 return null;
             }

@@ -34,7 +34,7 @@ final class Warnings {
         count("%,d values are not JSON objects, so their fields are null", "", "");
     }
 
-    void addMismatch(String path, ValueType column) {
+    void addMismatch(String path, SqlValueType column) {
         count(
                 "%,d values of %2$s are not %3$s and are shown as null: read them with value->>'$.%2$s'",
                 path, column.plural());

@@ -11,11 +11,11 @@ final class EngineOfTests {
 
     private EngineOfTests() {}
 
-    static SqlEngine open(Topics topics) {
+    static SqlEngine open(ReadableTopics topics) {
         return new SqlEngine(topics, new EngineLimits(256 << 20, 2, Path.of("")));
     }
 
-    static List<List<Object>> rows(Topics topics, String statement) {
+    static List<List<Object>> rows(ReadableTopics topics, String statement) {
         List<List<Object>> rows = new ArrayList<>();
         try (SqlEngine engine = open(topics)) {
             engine.run(statement, into(rows));
@@ -24,7 +24,7 @@ final class EngineOfTests {
     }
 
     /** Each row as JSON, then each warning. */
-    static List<String> lines(Topics topics, String statement) {
+    static List<String> lines(ReadableTopics topics, String statement) {
         List<List<Object>> rows = new ArrayList<>();
         try (SqlEngine engine = open(topics)) {
             engine.run(statement, into(rows));

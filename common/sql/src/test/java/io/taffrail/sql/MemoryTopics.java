@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Topics whose records are lists, or are generated while they are read. */
-public final class MemoryTopics implements Topics {
+public final class MemoryTopics implements ReadableTopics {
 
     static final long TIME_MS = 1_767_225_600_000L;
 
     private static final int BATCH = 3_000;
 
-    private final Map<String, List<TopicRecord>> topics = new TreeMap<>();
-    private final Map<String, Supplier<Stream<TopicRecord>>> generated = new TreeMap<>();
+    private final Map<String, List<ScannedRecord>> topics = new TreeMap<>();
+    private final Map<String, Supplier<Stream<ScannedRecord>>> generated = new TreeMap<>();
     private final Map<String, String> types = new HashMap<>();
 
     /** The lower timestamp limit that statements requested, by topic. */
@@ -42,8 +42,8 @@ public final class MemoryTopics implements Topics {
                 .with("empty");
     }
 
-    public static TopicRecord record(long offset, String value) {
-        return new TopicRecord(0, offset, TIME_MS, null, utf8(value), null, List.of());
+    public static ScannedRecord record(long offset, String value) {
+        return new ScannedRecord(0, offset, TIME_MS, null, utf8(value), null, List.of());
     }
 
     public MemoryTopics with(String topic, String... values) {
@@ -55,11 +55,11 @@ public final class MemoryTopics implements Topics {
     }
 
     public MemoryTopics withRecord(
-            String topic, String key, String value, TopicRecord.Header... headers) {
-        List<TopicRecord> records = topics.computeIfAbsent(topic, _ -> new ArrayList<>());
+            String topic, String key, String value, ScannedRecord.Header... headers) {
+        List<ScannedRecord> records = topics.computeIfAbsent(topic, _ -> new ArrayList<>());
         long offset = records.size();
         records.add(
-                new TopicRecord(
+                new ScannedRecord(
                         0,
                         offset,
                         TIME_MS + offset,
@@ -70,7 +70,7 @@ public final class MemoryTopics implements Topics {
         return this;
     }
 
-    public MemoryTopics with(String topic, Supplier<Stream<TopicRecord>> records) {
+    public MemoryTopics with(String topic, Supplier<Stream<ScannedRecord>> records) {
         generated.put(topic, records);
         return this;
     }
@@ -95,11 +95,11 @@ public final class MemoryTopics implements Topics {
     @Override
     public TopicLog open(String topic, OptionalLong sinceMs) {
         opened.put(topic, sinceMs);
-        Supplier<Stream<TopicRecord>> records =
+        Supplier<Stream<ScannedRecord>> records =
                 generated.getOrDefault(topic, () -> topics.get(topic).stream());
         return new TopicLog() {
             @Override
-            public List<TopicRecord> newest() {
+            public List<ScannedRecord> newest() {
                 return records.get().limit(1_000).toList();
             }
 
@@ -116,18 +116,18 @@ public final class MemoryTopics implements Topics {
             @Override
             public Supplier<RecordReader> scan(RecordParts parts) {
                 scanned.put(topic, parts);
-                Iterator<TopicRecord> left = records.get().iterator();
+                Iterator<ScannedRecord> left = records.get().iterator();
                 return () -> new Part(left);
             }
         };
     }
 
     /** All readers of a scan share the same records. */
-    private record Part(Iterator<TopicRecord> left) implements RecordReader {
+    private record Part(Iterator<ScannedRecord> left) implements RecordReader {
 
         @Override
-        public List<TopicRecord> next() {
-            List<TopicRecord> batch = new ArrayList<>();
+        public List<ScannedRecord> next() {
+            List<ScannedRecord> batch = new ArrayList<>();
             synchronized (left) {
                 while (batch.size() < BATCH && left.hasNext()) {
                     batch.add(left.next());

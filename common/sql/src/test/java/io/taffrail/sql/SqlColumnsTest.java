@@ -2,7 +2,7 @@ package io.taffrail.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.sql.TopicRecord.Header;
+import io.taffrail.sql.ScannedRecord.Header;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -54,7 +54,7 @@ class SqlColumnsTest {
                                 "k",
                                 "v",
                                 "web",
-                                new JsonText("[\"a\",\"b\"]")));
+                                new RawJsonValue("[\"a\",\"b\"]")));
     }
 
     @Test
@@ -62,7 +62,8 @@ class SqlColumnsTest {
         topics.with("clash", "{\"Offset\":\"mine\",\"id\":1,\"ID\":2}");
 
         assertThat(rows("SELECT \"offset\", value.Offset, id, value.ID FROM clash"))
-                .containsExactly(List.of(0L, new JsonText("\"mine\""), 1L, new JsonText("2")));
+                .containsExactly(
+                        List.of(0L, new RawJsonValue("\"mine\""), 1L, new RawJsonValue("2")));
     }
 
     @Test
@@ -105,9 +106,9 @@ class SqlColumnsTest {
                 .containsExactly(List.of("{\"base64\":\"/w==\"}", "{\"base64\":\"/w==\"}"));
     }
 
-    private static TopicRecord binary(long offset) {
+    private static ScannedRecord binary(long offset) {
         byte[] bytes = {-1};
-        return new TopicRecord(0, offset, -1, bytes, bytes, null, List.of());
+        return new ScannedRecord(0, offset, -1, bytes, bytes, null, List.of());
     }
 
     private List<List<Object>> rows(String statement) {

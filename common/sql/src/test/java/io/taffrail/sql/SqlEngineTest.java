@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How much of a topic a statement reads, and how it ends. */
 class SqlEngineTest {
 
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
 
     private final MemoryTopics topics = MemoryTopics.ofShop();
 
@@ -122,7 +122,7 @@ class SqlEngineTest {
         topics.with(
                 "many",
                 () -> LongStream.range(0, 600_000).mapToObj(i -> MemoryTopics.record(i, "v" + i)));
-        Path spill = Files.createDirectory(folder.resolve("spill"));
+        Path spill = Files.createDirectory(directory.resolve("spill"));
 
         try (SqlEngine engine = new SqlEngine(topics, new EngineLimits(128 << 20, 2, spill))) {
             List<List<Object>> rows = new ArrayList<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The restrictions on statements. */
 class SqlRulesTest {
 
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
 
     private final MemoryTopics topics = MemoryTopics.ofShop();
 
@@ -69,8 +69,8 @@ class SqlRulesTest {
 
     @Test
     void noStatementSeesAFile() throws Exception {
-        Path secret = Files.writeString(folder.resolve("secret.csv"), "secret\nword\n");
-        Path made = folder.resolve("made.csv");
+        Path secret = Files.writeString(directory.resolve("secret.csv"), "secret\nword\n");
+        Path made = directory.resolve("made.csv");
         List<String> attempts =
                 List.of(
                         "SELECT * FROM '%s'",
@@ -84,7 +84,7 @@ class SqlRulesTest {
                                 + " read_text(''%s'')'))",
                         "COPY (SELECT 1) TO '" + made + "'",
                         "ATTACH '" + made + "' AS a",
-                        "EXPORT DATABASE '" + folder.resolve("all") + "'");
+                        "EXPORT DATABASE '" + directory.resolve("all") + "'");
 
         for (String attempt : attempts) {
             String statement = attempt.formatted(secret);
@@ -94,7 +94,7 @@ class SqlRulesTest {
                     .message()
                     .doesNotContain("word");
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             assertThat(files.filter(Files::isRegularFile)).containsExactly(secret);
         }
     }

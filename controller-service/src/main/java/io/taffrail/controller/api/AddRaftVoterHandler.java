@@ -33,9 +33,9 @@ final class AddRaftVoterHandler implements ApiHandler {
         var request = exchange.request(AddRaftVoterRequestData.class);
         var listeners = request.listeners().iterator();
         if (!listeners.hasNext()) {
-            answer(
+            respond(
                     exchange,
-                    Verdict.of(
+                    ResponseError.of(
                             ErrorCode.INVALID_REQUEST,
                             "controller %d has no listener: specify the address on which it listens for other controllers"
                                     .formatted(request.voterId())));
@@ -43,15 +43,15 @@ final class AddRaftVoterHandler implements ApiHandler {
         }
         var listener = listeners.next();
         var peer = new QuorumConfig.Peer(request.voterId(), listener.host(), listener.port());
-        changes.make(
+        changes.submit(
                         new VoterChange.Add(peer),
                         request.clusterId(),
                         request.timeoutMs(),
                         Proposer.principal(exchange))
-                .thenAccept(verdict -> answer(exchange, verdict));
+                .thenAccept(verdict -> respond(exchange, verdict));
     }
 
-    private static void answer(Exchange exchange, Verdict verdict) {
+    private static void respond(Exchange exchange, ResponseError verdict) {
         exchange.respond(
                 new AddRaftVoterResponseData()
                         .setErrorCode(verdict.code())

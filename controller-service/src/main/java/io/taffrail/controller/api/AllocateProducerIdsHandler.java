@@ -37,7 +37,8 @@ final class AllocateProducerIdsHandler implements ApiHandler {
     }
 
     private static AllocateProducerIdsResponseData response(CommandReply reply) {
-        var response = new AllocateProducerIdsResponseData().setErrorCode(Verdict.of(reply).code());
+        var response =
+                new AllocateProducerIdsResponseData().setErrorCode(ResponseError.of(reply).code());
         return reply instanceof ProducerIds ids
                 ? response.setProducerIdStart(ids.first()).setProducerIdLen(ids.count())
                 : response;

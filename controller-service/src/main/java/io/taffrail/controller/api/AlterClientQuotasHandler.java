@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
 import io.taffrail.controller.command.ControllerCommand.QuotaEdit;
 import io.taffrail.kernel.access.QuotaEntity;
@@ -34,18 +34,19 @@ final class AlterClientQuotasHandler implements ApiHandler {
         return ApiRange.of(ApiKeys.ALTER_CLIENT_QUOTAS, 0, 1);
     }
 
-    private record Asked(EntryData entry, CompletableFuture<CommandReply> reply) {}
+    private record Proposal(EntryData entry, CompletableFuture<CommandReply> reply) {}
 
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(AlterClientQuotasRequestData.class);
-        List<Asked> asked =
+        List<Proposal> proposals =
                 request.entries().stream()
                         .map(entry ->
-                                new Asked(entry, alter(exchange, entry, request.validateOnly())))
+                                new Proposal(entry, alter(exchange, entry, request.validateOnly())))
                         .toList();
         Proposer.whenAll(
-                asked.stream().map(Asked::reply).toList(), () -> exchange.respond(response(asked)));
+                proposals.stream().map(Proposal::reply).toList(),
+                () -> exchange.respond(response(proposals)));
     }
 
     private CompletableFuture<CommandReply> alter(
@@ -53,12 +54,10 @@ final class AlterClientQuotasHandler implements ApiHandler {
         QuotaEntity entity;
         try {
             entity = QuotaMessages.altered(entry.entity());
-        } catch (IllegalArgumentException unusable) {
+        } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedFuture(
-                    Refused.because(
-                            ErrorCode.INVALID_REQUEST,
-                            "%s",
-                            String.valueOf(unusable.getMessage())));
+                    Rejected.because(
+                            ErrorCode.INVALID_REQUEST, "%s", String.valueOf(invalid.getMessage())));
         }
         List<QuotaEdit> edits =
                 entry.ops().stream()
@@ -70,21 +69,21 @@ final class AlterClientQuotasHandler implements ApiHandler {
         String principal = Proposer.principal(exchange);
         return QuotaHosts.resolved(entity)
                 .thenCompose(resolved ->
-                        proposer.ask(
+                        proposer.submit(
                                 new ChangeQuotas(resolved, edits),
                                 principal,
                                 TIMEOUT_MS,
                                 validateOnly));
     }
 
-    private static AlterClientQuotasResponseData response(List<Asked> asked) {
+    private static AlterClientQuotasResponseData response(List<Proposal> proposals) {
         var response = new AlterClientQuotasResponseData();
-        for (Asked one : asked) {
-            Verdict verdict = Verdict.of(one.reply().join());
+        for (Proposal proposal : proposals) {
+            ResponseError verdict = ResponseError.of(proposal.reply().join());
             response.entries()
                     .add(
                             new AlterClientQuotasResponseData.EntryData()
-                                    .setEntity(QuotaMessages.repeated(one.entry().entity()))
+                                    .setEntity(QuotaMessages.repeated(proposal.entry().entity()))
                                     .setErrorCode(verdict.code())
                                     .setErrorMessage(verdict.message()));
         }

@@ -30,20 +30,21 @@ final class AlterConfigsHandler implements ApiHandler {
         return ApiRange.of(ApiKeys.ALTER_CONFIGS, 0, 2);
     }
 
-    private record Asked(ConfigTarget target, CompletableFuture<CommandReply> reply) {}
+    private record Proposal(ConfigTarget target, CompletableFuture<CommandReply> reply) {}
 
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(AlterConfigsRequestData.class);
-        List<Asked> asked =
+        List<Proposal> proposals =
                 request.resources().stream()
                         .map(resource -> alter(exchange, resource, request.validateOnly()))
                         .toList();
         Proposer.whenAll(
-                asked.stream().map(Asked::reply).toList(), () -> exchange.respond(response(asked)));
+                proposals.stream().map(Proposal::reply).toList(),
+                () -> exchange.respond(response(proposals)));
     }
 
-    private Asked alter(Exchange exchange, AlterConfigsResource resource, boolean validateOnly) {
+    private Proposal alter(Exchange exchange, AlterConfigsResource resource, boolean validateOnly) {
         var target = new ConfigTarget(resource.resourceType(), resource.resourceName());
         List<ConfigEdit> edits =
                 resource.configs().stream()
@@ -51,18 +52,18 @@ final class AlterConfigsHandler implements ApiHandler {
                                 new ConfigEdit(
                                         config.name(), ConfigEdit.Operation.SET, config.value()))
                         .toList();
-        return new Asked(target, target.alter(proposer, exchange, edits, true, validateOnly));
+        return new Proposal(target, target.alter(proposer, exchange, edits, true, validateOnly));
     }
 
-    private static AlterConfigsResponseData response(List<Asked> asked) {
+    private static AlterConfigsResponseData response(List<Proposal> proposals) {
         var response = new AlterConfigsResponseData();
-        for (Asked one : asked) {
-            Verdict verdict = Verdict.of(one.reply().join());
+        for (Proposal proposal : proposals) {
+            ResponseError verdict = ResponseError.of(proposal.reply().join());
             response.responses()
                     .add(
                             new AlterConfigsResourceResponse()
-                                    .setResourceType(one.target().type())
-                                    .setResourceName(one.target().name())
+                                    .setResourceType(proposal.target().type())
+                                    .setResourceName(proposal.target().name())
                                     .setErrorCode(verdict.code())
                                     .setErrorMessage(verdict.message()));
         }

@@ -62,7 +62,7 @@ final class AlterPartitionHandler implements ApiHandler {
                                         .toList();
                 proposals.add(
                         new IsrProposal(
-                                Ids.kernel(topic.topicId()),
+                                KafkaUuids.kernel(topic.topicId()),
                                 partition.partitionIndex(),
                                 partition.leaderEpoch(),
                                 partition.partitionEpoch(),
@@ -76,7 +76,7 @@ final class AlterPartitionHandler implements ApiHandler {
             CommandReply reply, List<IsrProposal> proposals) {
         var response = new AlterPartitionResponseData();
         if (!(reply instanceof IsrOutcomes outcomes)) {
-            return response.setErrorCode(Verdict.of(reply).code());
+            return response.setErrorCode(ResponseError.of(reply).code());
         }
         Map<UUID, AlterPartitionResponseData.TopicData> topics = new LinkedHashMap<>();
         for (int i = 0; i < proposals.size(); i++) {
@@ -85,7 +85,7 @@ final class AlterPartitionHandler implements ApiHandler {
                             proposal.topicId(),
                             id ->
                                     new AlterPartitionResponseData.TopicData()
-                                            .setTopicId(Ids.wire(id)))
+                                            .setTopicId(KafkaUuids.wire(id)))
                     .partitions()
                     .add(partition(proposal.partition(), outcomes.outcomes().get(i)));
         }
@@ -94,14 +94,14 @@ final class AlterPartitionHandler implements ApiHandler {
 
     private static AlterPartitionResponseData.PartitionData partition(
             int partition, IsrOutcome outcome) {
-        var answer = new AlterPartitionResponseData.PartitionData().setPartitionIndex(partition);
-        if (outcome.refused() != null) {
-            answer.setErrorCode(Verdict.of(outcome.refused()).code());
+        var response = new AlterPartitionResponseData.PartitionData().setPartitionIndex(partition);
+        if (outcome.rejection() != null) {
+            response.setErrorCode(ResponseError.of(outcome.rejection()).code());
         }
         PartitionImage state = outcome.state();
         return state == null
-                ? answer
-                : answer.setLeaderId(state.leader())
+                ? response
+                : response.setLeaderId(state.leader())
                         .setLeaderEpoch(state.leaderEpoch())
                         .setPartitionEpoch(state.partitionEpoch())
                         .setIsr(state.isr());

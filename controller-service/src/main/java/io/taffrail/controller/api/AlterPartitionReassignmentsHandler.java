@@ -40,7 +40,7 @@ final class AlterPartitionReassignmentsHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(AlterPartitionReassignmentsRequestData.class);
         boolean mayResize = request.allowReplicationFactorChange();
-        List<Reassignment> wishes =
+        List<Reassignment> reassignments =
                 request.topics().stream()
                         .flatMap(topic ->
                                 topic.partitions().stream()
@@ -51,8 +51,8 @@ final class AlterPartitionReassignmentsHandler implements ApiHandler {
                                                                 partition.partitionIndex()),
                                                         partition.replicas())))
                         .toList();
-        proposer.ask(
-                        new ReassignPartitions(mayResize, wishes),
+        proposer.submit(
+                        new ReassignPartitions(mayResize, reassignments),
                         Proposer.principal(exchange),
                         request.timeoutMs(),
                         ValidateOnly.isIn(request))
@@ -63,15 +63,17 @@ final class AlterPartitionReassignmentsHandler implements ApiHandler {
 
     private static AlterPartitionReassignmentsResponseData response(CommandReply reply) {
         if (!(reply instanceof PartitionOutcomes outcomes)) {
-            Verdict verdict = Verdict.of(reply);
+            ResponseError verdict = ResponseError.of(reply);
             return new AlterPartitionReassignmentsResponseData()
                     .setErrorCode(verdict.code())
                     .setErrorMessage(verdict.message());
         }
         Map<String, ReassignableTopicResponse> topics = new LinkedHashMap<>();
         for (PartitionOutcome outcome : outcomes.outcomes()) {
-            Verdict verdict =
-                    outcome.refused() == null ? Verdict.OK : Verdict.of(outcome.refused());
+            ResponseError verdict =
+                    outcome.rejection() == null
+                            ? ResponseError.NONE
+                            : ResponseError.of(outcome.rejection());
             topics.computeIfAbsent(
                             outcome.partition().topic(),
                             name -> new ReassignableTopicResponse().setName(name))

@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
 import io.taffrail.kernel.access.ScramCredential;
@@ -61,7 +61,7 @@ final class AlterUserScramCredentialsHandler implements ApiHandler {
                 replies.put(
                         upsertion.name(),
                         CompletableFuture.completedFuture(
-                                Refused.because(
+                                Rejected.because(
                                         ErrorCode.UNACCEPTABLE_CREDENTIAL,
                                         "the credential of %s is malformed",
                                         upsertion.name())));
@@ -114,7 +114,7 @@ final class AlterUserScramCredentialsHandler implements ApiHandler {
             Map<String, CompletableFuture<CommandReply>> replies) {
         var response = new AlterUserScramCredentialsResponseData();
         replies.forEach((user, reply) -> {
-            Verdict verdict = Verdict.of(reply.join());
+            ResponseError verdict = ResponseError.of(reply.join());
             response.results()
                     .add(
                             new AlterUserScramCredentialsResult()

@@ -34,15 +34,15 @@ final class BrokerHeartbeatHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(BrokerHeartbeatRequestData.class);
-        Errors refusal = refusal(request);
-        if (refusal != Errors.NONE) {
-            exchange.respond(new BrokerHeartbeatResponseData().setErrorCode(refusal.code()));
+        Errors rejection = validate(request);
+        if (rejection != Errors.NONE) {
+            exchange.respond(new BrokerHeartbeatResponseData().setErrorCode(rejection.code()));
             return;
         }
         int nodeId = request.brokerId();
         Object connection = exchange.peer();
         boolean taken =
-                watch.heard(
+                watch.onHeartbeat(
                         new Heartbeat(
                                 nodeId,
                                 request.brokerEpoch(),
@@ -59,7 +59,7 @@ final class BrokerHeartbeatHandler implements ApiHandler {
         }
     }
 
-    private Errors refusal(BrokerHeartbeatRequestData request) {
+    private Errors validate(BrokerHeartbeatRequestData request) {
         if (!proposer.isLeader()) {
             return Errors.NOT_CONTROLLER;
         }

@@ -64,10 +64,10 @@ final class BrokerRegistrationHandler implements ApiHandler {
                 new RegisterNode(
                         request.brokerId(),
                         request.clusterId(),
-                        Ids.kernel(request.incarnationId()),
+                        KafkaUuids.kernel(request.incarnationId()),
                         endpoints,
                         request.rack(),
-                        request.logDirs().stream().map(Ids::kernel).toList(),
+                        request.logDirs().stream().map(KafkaUuids::kernel).toList(),
                         levels(request),
                         ClusterSettings.areSupported(proposer.image())
                                 ? DeclaredSettings.read(request)
@@ -76,17 +76,17 @@ final class BrokerRegistrationHandler implements ApiHandler {
                 proposer.isLeader()
                         ? BrokerRules.repeated(proposer.image(), command)
                                 .or(() ->
-                                        RebalanceRules.ofUncommittedJoin(
+                                        RebalanceRules.uncommittedJoinRejection(
                                                 proposer.image(), command, proposer::isVoter))
                         : Optional.empty();
         if (immediate.isPresent()) {
             exchange.respond(response(immediate.get()));
             return;
         }
-        watch.objection(command, request.previousBrokerEpoch())
-                .thenCompose(objection ->
-                        objection.isPresent()
-                                ? CompletableFuture.<CommandReply>completedFuture(objection.get())
+        watch.rejection(command, request.previousBrokerEpoch())
+                .thenCompose(rejection ->
+                        rejection.isPresent()
+                                ? CompletableFuture.<CommandReply>completedFuture(rejection.get())
                                 : proposer.propose(
                                         command, "Node:" + request.brokerId(), TIMEOUT_MS))
                 .thenAccept(reply -> exchange.respond(response(reply)));
@@ -97,14 +97,15 @@ final class BrokerRegistrationHandler implements ApiHandler {
      */
     private @Nullable RulesLevels levels(BrokerRegistrationRequestData request) {
         short level = proposer.image().featureLevel(FeatureRules.RULES);
-        var said = request.features().find(FeatureRules.RULES);
-        return level < FeatureRules.LEVEL_OF_SAID_LEVELS || said == null
+        var declared = request.features().find(FeatureRules.RULES);
+        return level < FeatureRules.LEVEL_OF_DECLARED_LEVELS || declared == null
                 ? null
-                : new RulesLevels(said.minSupportedVersion(), said.maxSupportedVersion());
+                : new RulesLevels(declared.minSupportedVersion(), declared.maxSupportedVersion());
     }
 
     private static BrokerRegistrationResponseData response(CommandReply reply) {
-        var response = new BrokerRegistrationResponseData().setErrorCode(Verdict.of(reply).code());
+        var response =
+                new BrokerRegistrationResponseData().setErrorCode(ResponseError.of(reply).code());
         if (reply instanceof NodeAdmitted admitted) {
             response.setBrokerEpoch(admitted.epoch());
         }

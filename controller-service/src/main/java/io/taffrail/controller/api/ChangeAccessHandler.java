@@ -21,7 +21,7 @@ final class ChangeAccessHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.CHANGE_ACCESS);
+        return ApiRange.ofExtension(ApiCatalog.CHANGE_ACCESS);
     }
 
     @Override
@@ -32,7 +32,7 @@ final class ChangeAccessHandler implements ApiHandler {
                         Proposer.principal(exchange),
                         TIMEOUT_MS)
                 .thenAccept(reply -> {
-                    Verdict verdict = Verdict.of(reply);
+                    ResponseError verdict = ResponseError.of(reply);
                     exchange.respond(new ChangeApiKeyResponse(verdict.code(), verdict.message()));
                 });
     }

@@ -21,7 +21,7 @@ final class ChangeApiKeyHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.CHANGE_API_KEY);
+        return ApiRange.ofExtension(ApiCatalog.CHANGE_API_KEY);
     }
 
     @Override
@@ -32,7 +32,7 @@ final class ChangeApiKeyHandler implements ApiHandler {
                         Proposer.principal(exchange),
                         TIMEOUT_MS)
                 .thenAccept(reply -> {
-                    Verdict verdict = Verdict.of(reply);
+                    ResponseError verdict = ResponseError.of(reply);
                     exchange.respond(new ChangeApiKeyResponse(verdict.code(), verdict.message()));
                 });
     }

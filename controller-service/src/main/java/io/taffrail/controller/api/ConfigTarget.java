@@ -1,13 +1,13 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.kernel.access.Creator;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigCatalogue;
-import io.taffrail.kernel.config.DeadLetterRights;
+import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A resource whose configuration is changed, as AlterConfigs and IncrementalAlterConfigs identify
  * it.
+ *
  * @param type Kafka's code: 2 topic, 4 broker, 32 group
  */
 record ConfigTarget(byte type, String name) {
@@ -60,11 +61,11 @@ record ConfigTarget(byte type, String name) {
             case GROUP ->
                     edits.stream()
                                     .anyMatch(edit ->
-                                            edit.key().equals(DeadLetterRights.CREATOR)
+                                            edit.key().equals(DeadLetterPermissions.CREATOR)
                                                     && edit.operation()
                                                             != ConfigEdit.Operation.DELETE)
-                            ? refused(
-                                    DeadLetterRights.CREATOR
+                            ? rejected(
+                                    DeadLetterPermissions.CREATOR
                                             + " cannot be set: it records who set the dead-letter topic")
                             : alter(
                                     proposer,
@@ -77,10 +78,10 @@ record ConfigTarget(byte type, String name) {
                                     replacesAll,
                                     validateOnly);
             case CLIENT_METRICS ->
-                    refused(
+                    rejected(
                             "client metrics subscriptions are not supported: read node metrics at /metrics");
             default ->
-                    refused(
+                    rejected(
                             "resource type %d has no configuration: use %d (topic), %d (broker) or %d (group)"
                                     .formatted(type, TOPIC, BROKER, GROUP));
         };
@@ -96,10 +97,10 @@ record ConfigTarget(byte type, String name) {
         Set<String> keys = new HashSet<>();
         for (ConfigEdit edit : edits) {
             if (!keys.add(edit.key())) {
-                return refused("%s is listed more than once".formatted(edit.key()));
+                return rejected("%s is listed more than once".formatted(edit.key()));
             }
         }
-        return proposer.ask(
+        return proposer.submit(
                 new AlterConfigs(resource, edits, replacesAll),
                 principal,
                 TIMEOUT_MS,
@@ -110,13 +111,16 @@ record ConfigTarget(byte type, String name) {
     private static List<ConfigEdit> withCreator(
             Proposer proposer, Exchange exchange, List<ConfigEdit> edits) {
         var all = new ArrayList<>(edits);
-        all.removeIf(edit -> edit.key().equals(DeadLetterRights.CREATOR));
+        all.removeIf(edit -> edit.key().equals(DeadLetterPermissions.CREATOR));
         if (proposer.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.DEAD_LETTER_CREATORS
-                && DeadLetterRights.areAffectedBy(all.stream().map(ConfigEdit::key).toList())) {
+                && DeadLetterPermissions.areAffectedBy(
+                        all.stream().map(ConfigEdit::key).toList())) {
             var creator = new Creator(exchange.access().caller(), proposer.nowMs());
             all.add(
                     new ConfigEdit(
-                            DeadLetterRights.CREATOR, ConfigEdit.Operation.SET, creator.encode()));
+                            DeadLetterPermissions.CREATOR,
+                            ConfigEdit.Operation.SET,
+                            creator.encode()));
         }
         return all;
     }
@@ -139,8 +143,8 @@ record ConfigTarget(byte type, String name) {
                 .toList();
     }
 
-    private static CompletableFuture<CommandReply> refused(String message) {
+    private static CompletableFuture<CommandReply> rejected(String message) {
         return CompletableFuture.completedFuture(
-                Refused.because(ErrorCode.INVALID_REQUEST, "%s", message));
+                Rejected.because(ErrorCode.INVALID_REQUEST, "%s", message));
     }
 }

@@ -4,8 +4,8 @@ import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.ControllerCommand.AddAcls;
 import io.taffrail.controller.decide.AclRules;
 import io.taffrail.kernel.access.Acl;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.api.AclMessages;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -43,36 +43,37 @@ final class CreateAclsHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(CreateAclsRequestData.class);
         List<Acl> acls = new ArrayList<>();
-        List<@Nullable Verdict> refusals = new ArrayList<>();
+        List<@Nullable ResponseError> rejections = new ArrayList<>();
         for (AclCreation creation : request.creations()) {
-            refusals.add(check(creation, acls));
+            rejections.add(check(creation, acls));
         }
         proposer.propose(new AddAcls(acls), Proposer.principal(exchange), TIMEOUT_MS)
-                .thenAccept(reply -> exchange.respond(response(refusals, reply)));
+                .thenAccept(reply -> exchange.respond(response(rejections, reply)));
     }
 
     /** Returns why the ACL is invalid, or adds it to the list and returns null. */
-    private static @Nullable Verdict check(AclCreation creation, List<Acl> acls) {
+    private static @Nullable ResponseError check(AclCreation creation, List<Acl> acls) {
         Acl acl;
         try {
             acl = AclMessages.acl(creation);
         } catch (IllegalArgumentException unusable) {
-            return Verdict.of(ErrorCode.INVALID_REQUEST, String.valueOf(unusable.getMessage()));
+            return ResponseError.of(
+                    ErrorCode.INVALID_REQUEST, String.valueOf(unusable.getMessage()));
         }
-        Optional<Rejected> objection = AclRules.objection(acl);
-        if (objection.isPresent()) {
-            return Verdict.of(objection.get());
+        Optional<Rejection> rejection = AclRules.rejection(acl);
+        if (rejection.isPresent()) {
+            return ResponseError.of(rejection.get());
         }
         acls.add(acl);
         return null;
     }
 
     private static CreateAclsResponseData response(
-            List<@Nullable Verdict> refusals, CommandReply reply) {
-        Verdict ofOthers = Verdict.of(reply);
+            List<@Nullable ResponseError> rejections, CommandReply reply) {
+        ResponseError ofOthers = ResponseError.of(reply);
         var response = new CreateAclsResponseData();
-        for (Verdict refusal : refusals) {
-            Verdict verdict = refusal == null ? ofOthers : refusal;
+        for (ResponseError rejection : rejections) {
+            ResponseError verdict = rejection == null ? ofOthers : rejection;
             response.results()
                     .add(
                             new AclCreationResult()

@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 final class CreatePartitionsHandler implements ApiHandler {
 
     /** The first version in which clients understand the quota error (KIP-599). */
-    private static final int QUOTA_ERRORS_FROM = 3;
+    private static final int FIRST_VERSION_WITH_QUOTA_ERRORS = 3;
 
     private final Mutations mutations;
 
@@ -33,28 +33,34 @@ final class CreatePartitionsHandler implements ApiHandler {
         return ApiRange.of(ApiKeys.CREATE_PARTITIONS, 0, 3);
     }
 
-    private record Asked(String topic, CompletableFuture<CommandReply> reply) {}
+    private record Proposal(String topic, CompletableFuture<CommandReply> reply) {}
 
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(CreatePartitionsRequestData.class);
-        Mutations.OfRequest asking = mutations.of(exchange, QUOTA_ERRORS_FROM);
-        List<Asked> asked =
+        Mutations.OfRequest requestMutations =
+                mutations.of(exchange, FIRST_VERSION_WITH_QUOTA_ERRORS);
+        List<Proposal> proposals =
                 request.topics().stream()
-                        .map(topic -> new Asked(topic.name(), create(topic, request, asking)))
+                        .map(topic ->
+                                new Proposal(
+                                        topic.name(), create(topic, request, requestMutations)))
                         .toList();
         Proposer.whenAll(
-                asked.stream().map(Asked::reply).toList(),
-                () -> exchange.respond(response(asked).setThrottleTimeMs(asking.waitMs())));
+                proposals.stream().map(Proposal::reply).toList(),
+                () ->
+                        exchange.respond(
+                                response(proposals)
+                                        .setThrottleTimeMs(requestMutations.throttleMs())));
     }
 
     private CompletableFuture<CommandReply> create(
             CreatePartitionsTopic topic,
             CreatePartitionsRequestData request,
-            Mutations.OfRequest asking) {
+            Mutations.OfRequest requestMutations) {
         if (topic.assignments() != null && topic.assignments().isEmpty()) {
             return CompletableFuture.completedFuture(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                             "the assignment of topic %s is empty: list the brokers of each new partition, or omit the"
                                     + " assignment",
@@ -66,20 +72,20 @@ final class CreatePartitionsHandler implements ApiHandler {
                         : topic.assignments().stream()
                                 .map(CreatePartitionsAssignment::brokerIds)
                                 .toList();
-        return asking.ask(
+        return requestMutations.submit(
                 new CreatePartitions(topic.name(), topic.count(), assignment),
                 request.timeoutMs(),
                 request.validateOnly());
     }
 
-    private static CreatePartitionsResponseData response(List<Asked> asked) {
+    private static CreatePartitionsResponseData response(List<Proposal> proposals) {
         var response = new CreatePartitionsResponseData();
-        for (Asked one : asked) {
-            Verdict verdict = Verdict.of(one.reply().join());
+        for (Proposal proposal : proposals) {
+            ResponseError verdict = ResponseError.of(proposal.reply().join());
             response.results()
                     .add(
                             new CreatePartitionsTopicResult()
-                                    .setName(one.topic())
+                                    .setName(proposal.topic())
                                     .setErrorCode(verdict.code())
                                     .setErrorMessage(verdict.message()));
         }

@@ -1,8 +1,8 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
-import io.taffrail.controller.command.CommandReply.TopicMade;
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
@@ -62,36 +62,39 @@ final class CreateTopicsHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(CreateTopicsRequestData.class);
         Set<String> repeated = repeated(request);
-        Mutations.OfRequest asking = mutations.of(exchange, QUOTA_ERRORS_FROM);
+        Mutations.OfRequest requestMutations = mutations.of(exchange, QUOTA_ERRORS_FROM);
         var creations = new LinkedHashMap<String, Creation>();
         for (CreatableTopic topic : request.topics()) {
             creations.computeIfAbsent(
                     topic.name(),
                     name ->
                             repeated.contains(name)
-                                    ? refused("topic %s is listed more than once", name)
-                                    : create(topic, request, asking));
+                                    ? rejected("topic %s is listed more than once", name)
+                                    : create(topic, request, requestMutations));
         }
         Proposer.whenAll(
                 creations.values().stream().map(Creation::reply).toList(),
                 () ->
                         exchange.respond(
                                 response(request.validateOnly(), creations)
-                                        .setThrottleTimeMs(asking.waitMs())));
+                                        .setThrottleTimeMs(requestMutations.throttleMs())));
     }
 
     /**
      * A requested topic.
+     *
      * @param configs the overrides that the topic has, or would have
      */
     private record Creation(CompletableFuture<CommandReply> reply, Map<String, String> configs) {}
 
     private Creation create(
-            CreatableTopic topic, CreateTopicsRequestData request, Mutations.OfRequest asking) {
+            CreatableTopic topic,
+            CreateTopicsRequestData request,
+            Mutations.OfRequest requestMutations) {
         var effective = new EffectiveConfigs(proposer.image(), NOT_A_BROKER, defaults);
         boolean isAssigned = !topic.assignments().isEmpty();
         if (isAssigned && (topic.numPartitions() != -1 || topic.replicationFactor() != -1)) {
-            return refused(
+            return rejected(
                     "topic %s has both a replica assignment and a partition count or replication factor: specify"
                             + " only one",
                     topic.name());
@@ -99,7 +102,7 @@ final class CreateTopicsHandler implements ApiHandler {
         var configs = new TreeMap<String, String>();
         for (var config : topic.configs()) {
             if (config.value() == null) {
-                return refused(
+                return rejected(
                         ErrorCode.INVALID_CONFIG,
                         "%s has no value: specify one, or omit the setting",
                         config.name());
@@ -110,7 +113,7 @@ final class CreateTopicsHandler implements ApiHandler {
         absent.configs().forEach(configs::putIfAbsent);
         List<List<Integer>> assignment = assignment(topic);
         if (isAssigned && assignment.isEmpty()) {
-            return refused(
+            return rejected(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "the assignment of topic %s must list consecutive partitions starting at 0",
                     topic.name());
@@ -124,7 +127,7 @@ final class CreateTopicsHandler implements ApiHandler {
                                 : topic.replicationFactor(),
                         assignment,
                         configs);
-        var reply = asking.ask(command, request.timeoutMs(), request.validateOnly());
+        var reply = requestMutations.submit(command, request.timeoutMs(), request.validateOnly());
         boolean isChosenHere = topic.replicationFactor() == -1 && !isAssigned;
         return new Creation(isChosenHere ? reply.thenApply(absent::explained) : reply, configs);
     }
@@ -145,21 +148,21 @@ final class CreateTopicsHandler implements ApiHandler {
     private CreateTopicsResponseData response(
             boolean validateOnly, Map<String, Creation> creations) {
         var response = new CreateTopicsResponseData();
-        for (var answered : creations.entrySet()) {
-            String name = answered.getKey();
-            CommandReply reply = answered.getValue().reply().join();
-            Verdict verdict = Verdict.of(reply);
+        for (var responded : creations.entrySet()) {
+            String name = responded.getKey();
+            CommandReply reply = responded.getValue().reply().join();
+            ResponseError error = ResponseError.of(reply);
             var result =
                     new CreatableTopicResult()
                             .setName(name)
-                            .setErrorCode(verdict.code())
-                            .setErrorMessage(verdict.message());
-            if (reply instanceof TopicMade made) {
+                            .setErrorCode(error.code())
+                            .setErrorMessage(error.message());
+            if (reply instanceof CreatedTopic made) {
                 result.setNumPartitions(made.partitions())
                         .setReplicationFactor((short) made.replicationFactor())
-                        .setConfigs(configs(name, answered.getValue().configs()));
+                        .setConfigs(configs(name, responded.getValue().configs()));
                 if (!validateOnly) {
-                    result.setTopicId(Ids.wire(made.topicId()));
+                    result.setTopicId(KafkaUuids.wire(made.topicId()));
                 }
             }
             response.topics().add(result);
@@ -176,13 +179,13 @@ final class CreateTopicsHandler implements ApiHandler {
                     new CreatableTopicConfigs()
                             .setName(key.name())
                             .setValue(value.value())
-                            .setConfigSource(number(value.source())));
+                            .setConfigSource(sourceCode(value.source())));
         }
         return configs;
     }
 
     /** The code that Kafka's DescribeConfigs uses for the source. */
-    private static byte number(ConfigSource source) {
+    private static byte sourceCode(ConfigSource source) {
         return (byte)
                 switch (source) {
                     case TOPIC_OVERRIDE -> 1;
@@ -205,13 +208,13 @@ final class CreateTopicsHandler implements ApiHandler {
         return repeated;
     }
 
-    private static Creation refused(String message, Object... values) {
-        return refused(ErrorCode.INVALID_REQUEST, message, values);
+    private static Creation rejected(String message, Object... values) {
+        return rejected(ErrorCode.INVALID_REQUEST, message, values);
     }
 
-    private static Creation refused(ErrorCode reason, String message, Object... values) {
+    private static Creation rejected(ErrorCode reason, String message, Object... values) {
         return new Creation(
-                CompletableFuture.completedFuture(Refused.because(reason, message, values)),
+                CompletableFuture.completedFuture(Rejected.because(reason, message, values)),
                 Map.of());
     }
 }

@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.CoordinatorConfigs;
@@ -23,6 +23,7 @@ import java.util.Map;
 /**
  * The defaults for values that a CreateTopics request omits. Internal topics have their own
  * defaults, so that it does not matter which client creates them.
+ *
  * @param configs settings that become the topic's overrides
  */
 record CreationDefaults(int partitions, int replicationFactor, Map<String, String> configs) {
@@ -64,7 +65,7 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                 effective.topicValue(own, TopicConfigs.key(TopicConfigs.MIN_INSYNC_REPLICAS));
         int usual = effective.brokerInt(BrokerConfigs.DEFAULT_REPLICATION_FACTOR);
         // An invalid value is rejected later, with the name of the setting.
-        return minimum.key().refusal(minimum.value()).isPresent()
+        return minimum.key().rejection(minimum.value()).isPresent()
                 ? usual
                 : Math.max(usual, Integer.parseInt(minimum.value().strip()));
     }
@@ -137,12 +138,12 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
 
     /** Explains where the default replication factor comes from, if it is rejected. */
     CommandReply explained(CommandReply reply) {
-        return reply instanceof Refused refused
-                        && refused.rejected().reason() == ErrorCode.INVALID_REPLICATION_FACTOR
-                ? Refused.because(
+        return reply instanceof Rejected rejected
+                        && rejected.rejected().reason() == ErrorCode.INVALID_REPLICATION_FACTOR
+                ? Rejected.because(
                         ErrorCode.INVALID_REPLICATION_FACTOR,
                         "%s; the default comes from %s and %s",
-                        refused.rejected().message(),
+                        rejected.rejected().message(),
                         BrokerConfigs.DEFAULT_REPLICATION_FACTOR,
                         TopicConfigs.MIN_INSYNC_REPLICAS)
                 : reply;

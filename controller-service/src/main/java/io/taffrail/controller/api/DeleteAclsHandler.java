@@ -43,34 +43,34 @@ final class DeleteAclsHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(DeleteAclsRequestData.class);
         List<AclFilter> filters = new ArrayList<>();
-        List<@Nullable Verdict> refusals = new ArrayList<>();
+        List<@Nullable ResponseError> rejections = new ArrayList<>();
         for (DeleteAclsFilter filter : request.filters()) {
             try {
                 filters.add(AclMessages.filter(filter));
-                refusals.add(null);
+                rejections.add(null);
             } catch (IllegalArgumentException unusable) {
-                refusals.add(
-                        Verdict.of(
+                rejections.add(
+                        ResponseError.of(
                                 ErrorCode.INVALID_REQUEST, String.valueOf(unusable.getMessage())));
             }
         }
         proposer.propose(new RemoveAcls(filters), Proposer.principal(exchange), TIMEOUT_MS)
-                .thenAccept(reply -> exchange.respond(response(refusals, reply)));
+                .thenAccept(reply -> exchange.respond(response(rejections, reply)));
     }
 
     private static DeleteAclsResponseData response(
-            List<@Nullable Verdict> refusals, CommandReply reply) {
+            List<@Nullable ResponseError> rejections, CommandReply reply) {
         Iterator<List<Acl>> removed =
                 reply instanceof AclsRemoved done ? done.byFilter().iterator() : null;
-        Verdict ofOthers = Verdict.of(reply);
+        ResponseError ofOthers = ResponseError.of(reply);
         var response = new DeleteAclsResponseData();
-        for (Verdict refusal : refusals) {
-            Verdict verdict = refusal == null ? ofOthers : refusal;
+        for (ResponseError rejection : rejections) {
+            ResponseError error = rejection == null ? ofOthers : rejection;
             var result =
                     new DeleteAclsFilterResult()
-                            .setErrorCode(verdict.code())
-                            .setErrorMessage(verdict.message());
-            if (refusal == null && removed != null) {
+                            .setErrorCode(error.code())
+                            .setErrorMessage(error.message());
+            if (rejection == null && removed != null) {
                 removed.next().forEach(acl -> result.matchingAcls().add(AclMessages.deleted(acl)));
             }
             response.filterResults().add(result);

@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -55,21 +55,24 @@ final class DeleteTopicsHandler implements ApiHandler {
 
     private record Target(@Nullable String name, @Nullable UUID id) {}
 
-    private record Asked(Target target, CompletableFuture<CommandReply> reply) {}
+    private record Deletion(Target target, CompletableFuture<CommandReply> reply) {}
 
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(DeleteTopicsRequestData.class);
         MetadataImage image = proposer.image();
-        Mutations.OfRequest asking = mutations.of(exchange, QUOTA_ERRORS_FROM);
-        var asked = new ArrayList<Asked>();
+        Mutations.OfRequest requestMutations = mutations.of(exchange, QUOTA_ERRORS_FROM);
+        var deletions = new ArrayList<Deletion>();
         Set<UUID> deleted = new HashSet<>();
         for (DeleteTopicState topic : topics(request, exchange.version())) {
-            asked.add(delete(image, topic, deleted, request, asking));
+            deletions.add(delete(image, topic, deleted, request, requestMutations));
         }
         Proposer.whenAll(
-                asked.stream().map(Asked::reply).toList(),
-                () -> exchange.respond(response(asked).setThrottleTimeMs(asking.waitMs())));
+                deletions.stream().map(Deletion::reply).toList(),
+                () ->
+                        exchange.respond(
+                                response(deletions)
+                                        .setThrottleTimeMs(requestMutations.throttleMs())));
     }
 
     private static List<DeleteTopicState> topics(DeleteTopicsRequestData request, short version) {
@@ -80,30 +83,31 @@ final class DeleteTopicsHandler implements ApiHandler {
                         .toList();
     }
 
-    private Asked delete(
+    private Deletion delete(
             MetadataImage image,
             DeleteTopicState state,
             Set<UUID> deleted,
             DeleteTopicsRequestData request,
-            Mutations.OfRequest asking) {
+            Mutations.OfRequest requestMutations) {
         boolean hasId = !state.topicId().equals(Uuid.ZERO_UUID);
-        UUID askedId = hasId ? Ids.kernel(state.topicId()) : null;
+        UUID requestedId = hasId ? KafkaUuids.kernel(state.topicId()) : null;
         if (hasId == (state.name() != null)) {
-            return refused(
-                    new Target(state.name(), askedId),
+            return rejected(
+                    new Target(state.name(), requestedId),
                     ErrorCode.INVALID_REQUEST,
                     "specify either the name or the id of the topic to delete, not both");
         }
-        TopicImage topic = askedId == null ? image.topic(state.name()) : image.topic(askedId);
+        TopicImage topic =
+                requestedId == null ? image.topic(state.name()) : image.topic(requestedId);
         if (topic == null && proposer.isLeader()) {
-            return refused(
-                    new Target(state.name(), askedId),
+            return rejected(
+                    new Target(state.name(), requestedId),
                     hasId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                    "topic %s does not exist".formatted(hasId ? askedId : state.name()));
+                    "topic %s does not exist".formatted(hasId ? requestedId : state.name()));
         }
         if (topic == null) {
-            return refused(
-                    new Target(state.name(), askedId),
+            return rejected(
+                    new Target(state.name(), requestedId),
                     ErrorCode.NOT_CONTROLLER,
                     "this is not the active controller: send the request to the active controller");
         }
@@ -112,39 +116,39 @@ final class DeleteTopicsHandler implements ApiHandler {
                 new EffectiveConfigs(image, -1, defaults)
                         .brokerBoolean(BrokerConfigs.DELETE_TOPIC_ENABLE);
         if (!mayDelete) {
-            return refused(
+            return rejected(
                     target,
                     ErrorCode.TOPIC_DELETION_DISABLED,
                     "delete.topic.enable is false: set it to true to delete topic " + topic.name());
         }
         if (!deleted.add(topic.id())) {
-            return refused(
+            return rejected(
                     target, ErrorCode.INVALID_REQUEST, topic.name() + " is listed more than once");
         }
-        return new Asked(
+        return new Deletion(
                 target,
-                asking.ask(
+                requestMutations.submit(
                         new DeleteTopic(topic.id()),
                         request.timeoutMs(),
                         ValidateOnly.isIn(request)));
     }
 
-    private static Asked refused(Target target, ErrorCode reason, String message) {
-        return new Asked(
-                target, CompletableFuture.completedFuture(Refused.because(reason, "%s", message)));
+    private static Deletion rejected(Target target, ErrorCode reason, String message) {
+        return new Deletion(
+                target, CompletableFuture.completedFuture(Rejected.because(reason, "%s", message)));
     }
 
-    private static DeleteTopicsResponseData response(List<Asked> asked) {
+    private static DeleteTopicsResponseData response(List<Deletion> deletions) {
         var response = new DeleteTopicsResponseData();
-        for (Asked one : asked) {
-            Verdict verdict = Verdict.of(one.reply().join());
+        for (Deletion one : deletions) {
+            ResponseError error = ResponseError.of(one.reply().join());
             var result =
                     new DeletableTopicResult()
                             .setName(one.target().name())
-                            .setErrorCode(verdict.code())
-                            .setErrorMessage(verdict.message());
+                            .setErrorCode(error.code())
+                            .setErrorMessage(error.message());
             if (one.target().id() != null) {
-                result.setTopicId(Ids.wire(one.target().id()));
+                result.setTopicId(KafkaUuids.wire(one.target().id()));
             }
             response.responses().add(result);
         }

@@ -48,14 +48,14 @@ final class DescribeQuorumHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(DescribeQuorumRequestData.class);
         if (!log.isLeader()) {
-            Verdict verdict =
-                    Verdict.of(
+            ResponseError error =
+                    ResponseError.of(
                             ErrorCode.NOT_CONTROLLER,
                             "this is not the active controller and cannot describe the quorum: query the active controller");
             exchange.respond(
                     new DescribeQuorumResponseData()
-                            .setErrorCode(verdict.code())
-                            .setErrorMessage(verdict.message()));
+                            .setErrorCode(error.code())
+                            .setErrorMessage(error.message()));
             return;
         }
         QuorumStatus status = log.quorum();
@@ -81,18 +81,18 @@ final class DescribeQuorumHandler implements ApiHandler {
     }
 
     private PartitionData partition(String topic, int partition, QuorumStatus status) {
-        var answer = new PartitionData().setPartitionIndex(partition);
+        var response = new PartitionData().setPartitionIndex(partition);
         boolean isTheLog = topic.equals(Topic.CLUSTER_METADATA_TOPIC_NAME) && partition == 0;
         if (!isTheLog) {
-            Verdict verdict =
-                    Verdict.of(
+            ResponseError error =
+                    ResponseError.of(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "partition %s-%d is not the metadata partition: request %s-0"
                                     .formatted(
                                             topic, partition, Topic.CLUSTER_METADATA_TOPIC_NAME));
-            return answer.setErrorCode(verdict.code()).setErrorMessage(verdict.message());
+            return response.setErrorCode(error.code()).setErrorMessage(error.message());
         }
-        return answer.setLeaderId(status.leaderId())
+        return response.setLeaderId(status.leaderId())
                 .setLeaderEpoch(Math.toIntExact(status.term()))
                 .setHighWatermark(status.appliedIndex())
                 .setCurrentVoters(

@@ -48,7 +48,7 @@ final class ElectLeadersHandler implements ApiHandler {
         if (!isKnown) {
             exchange.respond(
                     failed(
-                            Verdict.of(
+                            ResponseError.of(
                                     ErrorCode.INVALID_REQUEST,
                                     "invalid election type %d: use 0 (preferred) or 1 (unclean)"
                                             .formatted(request.electionType())),
@@ -56,7 +56,7 @@ final class ElectLeadersHandler implements ApiHandler {
                             exchange.version()));
             return;
         }
-        proposer.ask(
+        proposer.submit(
                         new ElectLeaders(request.electionType() == UNCLEAN, partitions),
                         Proposer.principal(exchange),
                         request.timeoutMs(),
@@ -76,42 +76,46 @@ final class ElectLeadersHandler implements ApiHandler {
     }
 
     private static ElectLeadersResponseData response(
-            CommandReply reply, @Nullable List<PartitionName> asked, short version) {
+            CommandReply reply, @Nullable List<PartitionName> requested, short version) {
         if (!(reply instanceof PartitionOutcomes outcomes)) {
-            return failed(Verdict.of(reply), asked, version);
+            return failed(ResponseError.of(reply), requested, version);
         }
         var response = new ElectLeadersResponseData();
         Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
         for (PartitionOutcome outcome : outcomes.outcomes()) {
-            Verdict verdict =
-                    outcome.refused() == null ? Verdict.OK : Verdict.of(outcome.refused());
-            add(topics, outcome.partition(), verdict);
+            ResponseError error =
+                    outcome.rejection() == null
+                            ? ResponseError.NONE
+                            : ResponseError.of(outcome.rejection());
+            add(topics, outcome.partition(), error);
         }
         return response.setReplicaElectionResults(List.copyOf(topics.values()));
     }
 
     /** Sets the error on each partition too, because version 0 has no top-level error code. */
     private static ElectLeadersResponseData failed(
-            Verdict verdict, @Nullable List<PartitionName> asked, short version) {
+            ResponseError error, @Nullable List<PartitionName> requested, short version) {
         Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
-        if (asked != null) {
-            asked.forEach(partition -> add(topics, partition, verdict));
+        if (requested != null) {
+            requested.forEach(partition -> add(topics, partition, error));
         }
         var response =
                 new ElectLeadersResponseData()
                         .setReplicaElectionResults(List.copyOf(topics.values()));
-        return version == 0 ? response : response.setErrorCode(verdict.code());
+        return version == 0 ? response : response.setErrorCode(error.code());
     }
 
     private static void add(
-            Map<String, ReplicaElectionResult> topics, PartitionName partition, Verdict verdict) {
+            Map<String, ReplicaElectionResult> topics,
+            PartitionName partition,
+            ResponseError error) {
         topics.computeIfAbsent(
                         partition.topic(), name -> new ReplicaElectionResult().setTopic(name))
                 .partitionResult()
                 .add(
                         new PartitionResult()
                                 .setPartitionId(partition.partition())
-                                .setErrorCode(verdict.code())
-                                .setErrorMessage(verdict.message()));
+                                .setErrorCode(error.code())
+                                .setErrorMessage(error.message()));
     }
 }

@@ -50,7 +50,7 @@ final class FollowMetadataHandler implements ApiHandler {
         if (mustWait && request.waitMsMax() > 0) {
             await(exchange, index, Math.min(request.waitMsMax(), WAIT_MS_MAX));
         } else {
-            answer(exchange, index);
+            respond(exchange, index);
         }
     }
 
@@ -61,14 +61,14 @@ final class FollowMetadataHandler implements ApiHandler {
     private void await(Exchange exchange, long index, int waitMs) {
         var timeout = new Loop.Timer[1];
         long ticket =
-                feed.ring(
+                feed.notifyAfter(
                         index,
                         () ->
                                 loop.execute(() -> {
                                     if (timeout[0] != null) {
                                         timeout[0].cancel();
                                     }
-                                    answer(exchange, index);
+                                    respond(exchange, index);
                                 }));
         loop.execute(() ->
                 timeout[0] =
@@ -76,12 +76,12 @@ final class FollowMetadataHandler implements ApiHandler {
                                 waitMs,
                                 () -> {
                                     feed.stopWaiting(ticket);
-                                    answer(exchange, index);
+                                    respond(exchange, index);
                                 }));
         exchange.onDisconnect(() -> feed.stopWaiting(ticket));
     }
 
-    private void answer(Exchange exchange, long index) {
+    private void respond(Exchange exchange, long index) {
         if (!proposer.isLeader()) {
             exchange.respond(FollowMetadataResponse.error(Errors.NOT_CONTROLLER.code()));
             return;

@@ -24,11 +24,11 @@ public final class HistoryHandler implements ApiHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryHandler.class);
     private static final int LINES_MAX = 1_000;
-    private static final int AT_A_TIME = 2;
+    private static final int CONCURRENCY = 2;
     private static final int WAITING_MAX = 64;
 
     private final Function<HistoryQuery, List<HistoryLine>> history;
-    private final Semaphore turns = new Semaphore(AT_A_TIME, true);
+    private final Semaphore permits = new Semaphore(CONCURRENCY, true);
 
     /**
      * @param history runs a query, and may block on the database
@@ -39,7 +39,7 @@ public final class HistoryHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.HISTORY);
+        return ApiRange.ofExtension(ApiCatalog.HISTORY);
     }
 
     @Override
@@ -52,19 +52,19 @@ public final class HistoryHandler implements ApiHandler {
                             Errors.INVALID_REQUEST.code(),
                             "%d history entries were requested, but the limit is %d per request"
                                     .formatted(query.limit(), LINES_MAX)));
-        } else if (turns.getQueueLength() >= WAITING_MAX) {
+        } else if (permits.getQueueLength() >= WAITING_MAX) {
             exchange.respond(
                     HistoryResponse.error(
                             Errors.THROTTLING_QUOTA_EXCEEDED.code(),
                             "more than %d history queries are pending: retry later"
                                     .formatted(WAITING_MAX)));
         } else {
-            Thread.ofVirtual().name("history").start(() -> answer(exchange, query));
+            Thread.ofVirtual().name("history").start(() -> respond(exchange, query));
         }
     }
 
-    private void answer(Exchange exchange, HistoryQuery query) {
-        turns.acquireUninterruptibly();
+    private void respond(Exchange exchange, HistoryQuery query) {
+        permits.acquireUninterruptibly();
         try {
             exchange.respond(HistoryResponse.of(history.apply(query)));
         } catch (RuntimeException failure) {
@@ -74,7 +74,7 @@ public final class HistoryHandler implements ApiHandler {
                             Errors.UNKNOWN_SERVER_ERROR.code(),
                             "the controller's database cannot be read; see the controller's log"));
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 }

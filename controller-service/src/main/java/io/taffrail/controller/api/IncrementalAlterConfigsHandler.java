@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
@@ -33,30 +33,32 @@ final class IncrementalAlterConfigsHandler implements ApiHandler {
         return ApiRange.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1);
     }
 
-    private record Asked(ConfigTarget target, CompletableFuture<CommandReply> reply) {}
+    private record Alteration(ConfigTarget target, CompletableFuture<CommandReply> reply) {}
 
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(IncrementalAlterConfigsRequestData.class);
-        List<Asked> asked =
+        List<Alteration> alterations =
                 request.resources().stream()
                         .map(resource -> alter(exchange, resource, request.validateOnly()))
                         .toList();
         Proposer.whenAll(
-                asked.stream().map(Asked::reply).toList(), () -> exchange.respond(response(asked)));
+                alterations.stream().map(Alteration::reply).toList(),
+                () -> exchange.respond(response(alterations)));
     }
 
-    private Asked alter(Exchange exchange, AlterConfigsResource resource, boolean validateOnly) {
+    private Alteration alter(
+            Exchange exchange, AlterConfigsResource resource, boolean validateOnly) {
         var target = new ConfigTarget(resource.resourceType(), resource.resourceName());
         var edits = new ArrayList<ConfigEdit>();
         ConfigEdit.Operation[] operations = ConfigEdit.Operation.values();
         for (var config : resource.configs()) {
             int number = config.configOperation();
             if (number < 0 || number >= operations.length) {
-                return new Asked(
+                return new Alteration(
                         target,
                         CompletableFuture.completedFuture(
-                                Refused.because(
+                                Rejected.because(
                                         ErrorCode.INVALID_REQUEST,
                                         "operation %d on %s is outside the range 0 to %d",
                                         number,
@@ -66,20 +68,20 @@ final class IncrementalAlterConfigsHandler implements ApiHandler {
             // The enum constants are in the order of Kafka's codes.
             edits.add(new ConfigEdit(config.name(), operations[number], config.value()));
         }
-        return new Asked(target, target.alter(proposer, exchange, edits, false, validateOnly));
+        return new Alteration(target, target.alter(proposer, exchange, edits, false, validateOnly));
     }
 
-    private static IncrementalAlterConfigsResponseData response(List<Asked> asked) {
+    private static IncrementalAlterConfigsResponseData response(List<Alteration> alterations) {
         var response = new IncrementalAlterConfigsResponseData();
-        for (Asked one : asked) {
-            Verdict verdict = Verdict.of(one.reply().join());
+        for (Alteration one : alterations) {
+            ResponseError error = ResponseError.of(one.reply().join());
             response.responses()
                     .add(
                             new AlterConfigsResourceResponse()
                                     .setResourceType(one.target().type())
                                     .setResourceName(one.target().name())
-                                    .setErrorCode(verdict.code())
-                                    .setErrorMessage(verdict.message()));
+                                    .setErrorCode(error.code())
+                                    .setErrorMessage(error.message()));
         }
         return response;
     }

@@ -39,45 +39,45 @@ final class ListPartitionReassignmentsHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(ListPartitionReassignmentsRequestData.class);
         if (!proposer.isLeader()) {
-            Verdict verdict =
-                    Verdict.of(
+            ResponseError error =
+                    ResponseError.of(
                             ErrorCode.NOT_CONTROLLER,
                             "this is not the active controller and may have stale metadata: query the active controller");
             exchange.respond(
                     new ListPartitionReassignmentsResponseData()
-                            .setErrorCode(verdict.code())
-                            .setErrorMessage(verdict.message()));
+                            .setErrorCode(error.code())
+                            .setErrorMessage(error.message()));
             return;
         }
         exchange.respond(
                 new ListPartitionReassignmentsResponseData()
-                        .setTopics(underWay(proposer.image(), request.topics())));
+                        .setTopics(inProgress(proposer.image(), request.topics())));
     }
 
-    private static List<OngoingTopicReassignment> underWay(
-            MetadataImage image, @Nullable List<ListPartitionReassignmentsTopics> asked) {
-        var underWay = new ArrayList<OngoingTopicReassignment>();
-        if (asked == null) {
+    private static List<OngoingTopicReassignment> inProgress(
+            MetadataImage image, @Nullable List<ListPartitionReassignmentsTopics> requested) {
+        var inProgress = new ArrayList<OngoingTopicReassignment>();
+        if (requested == null) {
             for (TopicImage topic : image.topics()) {
-                add(underWay, topic, _ -> true);
+                add(inProgress, topic, _ -> true);
             }
-            return underWay;
+            return inProgress;
         }
-        for (ListPartitionReassignmentsTopics wanted : asked) {
+        for (ListPartitionReassignmentsTopics wanted : requested) {
             TopicImage topic = image.topic(wanted.name());
             if (topic != null) {
-                add(underWay, topic, wanted.partitionIndexes()::contains);
+                add(inProgress, topic, wanted.partitionIndexes()::contains);
             }
         }
-        return underWay;
+        return inProgress;
     }
 
     private static void add(
-            List<OngoingTopicReassignment> underWay, TopicImage topic, IntPredicate isAsked) {
+            List<OngoingTopicReassignment> inProgress, TopicImage topic, IntPredicate isRequested) {
         List<OngoingPartitionReassignment> partitions =
                 topic.partitions().stream()
                         .filter(PartitionImage::isReassigning)
-                        .filter(partition -> isAsked.test(partition.partition()))
+                        .filter(partition -> isRequested.test(partition.partition()))
                         .map(partition ->
                                 new OngoingPartitionReassignment()
                                         .setPartitionIndex(partition.partition())
@@ -86,7 +86,7 @@ final class ListPartitionReassignmentsHandler implements ApiHandler {
                                         .setRemovingReplicas(partition.removingReplicas()))
                         .toList();
         if (!partitions.isEmpty()) {
-            underWay.add(
+            inProgress.add(
                     new OngoingTopicReassignment().setName(topic.name()).setPartitions(partitions));
         }
     }

@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.controller.decide.ClusterSize;
@@ -30,14 +30,14 @@ final class Mutations {
 
     /**
      * @param strictFrom the first version whose clients understand the quota error; older clients
-     * are served and then throttled (KIP-599)
+     *     are served and then throttled (KIP-599)
      */
     OfRequest of(Exchange exchange, int strictFrom) {
         return new OfRequest(
                 exchange.access().caller(),
                 exchange.clientId(),
                 exchange.version() >= strictFrom,
-                quotas.areSet() && !exchange.isOfNode());
+                quotas.areSet() && !exchange.isFromNode());
     }
 
     /** The mutations of one request. */
@@ -47,7 +47,7 @@ final class Mutations {
         private final String clientId;
         private final boolean isStrict;
         private final boolean isCounted;
-        private volatile long waitMs;
+        private volatile long throttleMs;
 
         private OfRequest(Caller caller, String clientId, boolean isStrict, boolean isCounted) {
             this.caller = caller;
@@ -57,22 +57,22 @@ final class Mutations {
         }
 
         /** The throttle time for the client, if its quota is known to be exceeded. */
-        int waitMs() {
-            return (int) waitMs;
+        int throttleMs() {
+            return (int) throttleMs;
         }
 
-        CompletableFuture<CommandReply> ask(
+        CompletableFuture<CommandReply> submit(
                 ControllerCommand command, long timeoutMs, boolean validateOnly) {
             String principal = caller.principal().toString();
             long partitions = isCounted ? partitions(proposer.image(), command) : 0;
             if (validateOnly || partitions <= 0) {
-                return proposer.ask(command, principal, timeoutMs, validateOnly);
+                return proposer.submit(command, principal, timeoutMs, validateOnly);
             }
             long spentMs = count(0);
             if (isStrict && spentMs > 0) {
-                waitMs = spentMs;
+                throttleMs = spentMs;
                 return CompletableFuture.completedFuture(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                                 "%s has exceeded its %s: retry in %d ms, or increase the quota",
                                 caller.principal(),
@@ -81,11 +81,11 @@ final class Mutations {
             }
             long afterMs = count(partitions);
             if (!isStrict) {
-                waitMs = afterMs;
+                throttleMs = afterMs;
             }
             return proposer.propose(command, principal, timeoutMs)
                     .whenComplete((reply, failure) -> {
-                        if (failure != null || reply instanceof Refused) {
+                        if (failure != null || reply instanceof Rejected) {
                             count(-partitions);
                         }
                     });

@@ -1,7 +1,7 @@
 package io.taffrail.controller.api;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.StampedCommand;
@@ -29,7 +29,7 @@ final class Proposer {
     private final MetadataLog log;
     private final Clock clock;
     private final ClusterSize size;
-    private final AtomicLong partitionsUnderWay = new AtomicLong();
+    private final AtomicLong partitionsInFlight = new AtomicLong();
 
     Proposer(MetadataLog log, Clock clock, ClusterSize size) {
         this.log = log;
@@ -65,17 +65,17 @@ final class Proposer {
             ControllerCommand command, String principal, long timeoutMs) {
         MetadataImage image = log.image();
         long added = Math.max(0, ClusterSize.added(image, command));
-        long underWay = partitionsUnderWay.getAndAdd(added);
-        Optional<Refused> tooLarge = size.objection(image, command, underWay);
+        long inFlight = partitionsInFlight.getAndAdd(added);
+        Optional<Rejected> tooLarge = size.rejection(image, command, inFlight);
         if (log.isLeader() && tooLarge.isPresent()) {
-            partitionsUnderWay.addAndGet(-added);
+            partitionsInFlight.addAndGet(-added);
             return CompletableFuture.completedFuture(tooLarge.get());
         }
         long waitMs = Math.clamp(timeoutMs, WAIT_MS_MIN, WAIT_MS_MAX);
         return log.propose(command, principal)
-                .whenComplete((_, _) -> partitionsUnderWay.addAndGet(-added))
+                .whenComplete((_, _) -> partitionsInFlight.addAndGet(-added))
                 .completeOnTimeout(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.REQUEST_TIMED_OUT,
                                 "the change was not committed within %d ms: a majority of controllers may be down, and it"
                                         + " may still be applied later",
@@ -85,19 +85,19 @@ final class Proposer {
     }
 
     /** Computes the reply to a command without logging or applying it. */
-    CompletableFuture<CommandReply> rehearse(ControllerCommand command, String principal) {
+    CompletableFuture<CommandReply> dryRun(ControllerCommand command, String principal) {
         if (!log.isLeader()) {
             return CompletableFuture.completedFuture(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.NOT_CONTROLLER,
                             "this is not the active controller: send the request to the active controller"));
         }
         MetadataImage image = log.image();
-        Optional<Refused> objection =
-                FeatureRules.objection(image, command)
-                        .or(() -> size.objection(image, command, partitionsUnderWay.get()));
-        if (objection.isPresent()) {
-            return CompletableFuture.completedFuture(objection.get());
+        Optional<Rejected> rejection =
+                FeatureRules.rejection(image, command)
+                        .or(() -> size.rejection(image, command, partitionsInFlight.get()));
+        if (rejection.isPresent()) {
+            return CompletableFuture.completedFuture(rejection.get());
         }
         var stamp = new CommandStamp(clock.nowMs(), clock.nanoTime(), principal);
         return CompletableFuture.completedFuture(
@@ -105,9 +105,9 @@ final class Proposer {
                         .reply());
     }
 
-    CompletableFuture<CommandReply> ask(
+    CompletableFuture<CommandReply> submit(
             ControllerCommand command, String principal, long timeoutMs, boolean validateOnly) {
-        return validateOnly ? rehearse(command, principal) : propose(command, principal, timeoutMs);
+        return validateOnly ? dryRun(command, principal) : propose(command, principal, timeoutMs);
     }
 
     /** Runs the action when all replies are complete. */

@@ -30,15 +30,15 @@ final class RemoveRaftVoterHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(RemoveRaftVoterRequestData.class);
-        changes.make(
+        changes.submit(
                         new VoterChange.Remove(request.voterId()),
                         request.clusterId(),
                         TIMEOUT_MS,
                         Proposer.principal(exchange))
-                .thenAccept(verdict ->
+                .thenAccept(error ->
                         exchange.respond(
                                 new RemoveRaftVoterResponseData()
-                                        .setErrorCode(verdict.code())
-                                        .setErrorMessage(verdict.message())));
+                                        .setErrorCode(error.code())
+                                        .setErrorMessage(error.message())));
     }
 }

@@ -26,7 +26,7 @@ final class ReportReplicasHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.REPORT_REPLICAS);
+        return ApiRange.ofExtension(ApiCatalog.REPORT_REPLICAS);
     }
 
     @Override
@@ -40,7 +40,7 @@ final class ReportReplicasHandler implements ApiHandler {
                 .thenAccept(reply ->
                         exchange.respond(
                                 new ReportReplicasResponse(
-                                        Verdict.of(reply).code(),
+                                        ResponseError.of(reply).code(),
                                         reply instanceof ReportsApplied applied
                                                 ? applied.partitionEpochs()
                                                 : List.of())));

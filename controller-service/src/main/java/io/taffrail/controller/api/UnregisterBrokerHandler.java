@@ -32,11 +32,11 @@ final class UnregisterBrokerHandler implements ApiHandler {
                         Proposer.principal(exchange),
                         TIMEOUT_MS)
                 .thenAccept(reply -> {
-                    Verdict verdict = Verdict.of(reply);
+                    ResponseError error = ResponseError.of(reply);
                     exchange.respond(
                             new UnregisterBrokerResponseData()
-                                    .setErrorCode(verdict.code())
-                                    .setErrorMessage(verdict.message()));
+                                    .setErrorCode(error.code())
+                                    .setErrorMessage(error.message()));
                 });
     }
 }

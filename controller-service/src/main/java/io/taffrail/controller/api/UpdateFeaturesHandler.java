@@ -33,41 +33,41 @@ final class UpdateFeaturesHandler implements ApiHandler {
         return ApiRange.of(ApiKeys.UPDATE_FEATURES, 0, 2);
     }
 
-    private record Asked(String feature, CompletableFuture<CommandReply> reply) {}
+    private record Update(String feature, CompletableFuture<CommandReply> reply) {}
 
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(UpdateFeaturesRequestData.class);
-        List<Asked> asked =
+        List<Update> updates =
                 request.featureUpdates().stream()
                         .map(update ->
-                                new Asked(
+                                new Update(
                                         update.feature(),
                                         update(update, request, Proposer.principal(exchange))))
                         .toList();
         Proposer.whenAll(
-                asked.stream().map(Asked::reply).toList(),
-                () -> exchange.respond(response(asked, exchange.version())));
+                updates.stream().map(Update::reply).toList(),
+                () -> exchange.respond(response(updates, exchange.version())));
     }
 
     private CompletableFuture<CommandReply> update(
             FeatureUpdateKey update, UpdateFeaturesRequestData request, String principal) {
         boolean mayDowngrade = update.allowDowngrade() || update.upgradeType() != UPGRADE;
-        return proposer.ask(
+        return proposer.submit(
                 new UpdateFeature(update.feature(), update.maxVersionLevel(), mayDowngrade),
                 principal,
                 request.timeoutMs(),
                 request.validateOnly());
     }
 
-    private static UpdateFeaturesResponseData response(List<Asked> asked, short version) {
+    private static UpdateFeaturesResponseData response(List<Update> updates, short version) {
         var response = new UpdateFeaturesResponseData();
-        for (Asked one : asked) {
-            Verdict verdict = Verdict.of(one.reply().join());
-            if (verdict.code() != 0) {
+        for (Update one : updates) {
+            ResponseError error = ResponseError.of(one.reply().join());
+            if (error.code() != 0) {
                 return new UpdateFeaturesResponseData()
-                        .setErrorCode(verdict.code())
-                        .setErrorMessage(verdict.message());
+                        .setErrorCode(error.code())
+                        .setErrorMessage(error.message());
             }
             if (version < FIRST_WITHOUT_RESULTS) {
                 response.results().add(new UpdatableFeatureResult().setFeature(one.feature()));

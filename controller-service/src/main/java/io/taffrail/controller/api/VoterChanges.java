@@ -23,21 +23,21 @@ final class VoterChanges {
      * @param clusterId the expected cluster id, or null to skip the check
      * @param principal the requester
      */
-    CompletableFuture<Verdict> make(
+    CompletableFuture<ResponseError> submit(
             VoterChange change, @Nullable String clusterId, long timeoutMs, String principal) {
         String present = log.image().clusterId();
         if (clusterId != null && !clusterId.equals(present)) {
             return CompletableFuture.completedFuture(
-                    Verdict.of(
+                    ResponseError.of(
                             ErrorCode.INCONSISTENT_CLUSTER_ID,
                             "this is cluster %s, not %s: send the request to that cluster's controllers"
                                     .formatted(present, clusterId)));
         }
         long waitMs = Math.clamp(timeoutMs, WAIT_MS_MIN, WAIT_MS_MAX);
         return log.changeVoters(change, principal)
-                .thenApply(Verdict::of)
+                .thenApply(ResponseError::of)
                 .completeOnTimeout(
-                        Verdict.of(
+                        ResponseError.of(
                                 ErrorCode.REQUEST_TIMED_OUT,
                                 ("the change did not complete within %d ms: a new controller must be running and catch up"
                                                 + " first, and it may still complete later")

@@ -6,7 +6,7 @@ import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.service.GuardedPort;
 import io.taffrail.service.PortUsers;
 import io.taffrail.service.settings.Service;
-import io.taffrail.service.start.DataFolder;
+import io.taffrail.service.start.DataDirectoryCheck;
 import io.taffrail.service.start.ServiceStart;
 import java.nio.file.Path;
 import java.util.Map;
@@ -52,7 +52,7 @@ public class ControllerApplication {
                         entry("logging.level.org.springframework.transaction", "OFF")));
         // Checked before the database and the log open, because their errors are much more verbose.
         application.addInitializers(context ->
-                checkFolder(
+                checkDirectory(
                         Path.of(
                                 context.getEnvironment()
                                         .getProperty(
@@ -61,9 +61,9 @@ public class ControllerApplication {
         ServiceStart.run(application, Service.CONTROLLER, args);
     }
 
-    private static void checkFolder(Path folder) {
+    private static void checkDirectory(Path directory) {
         String remedy = "choose another with taffrail.controller.data-dir";
-        DataFolder.require(folder, remedy);
-        DataFolder.requireRoom(folder, remedy);
+        DataDirectoryCheck.require(directory, remedy);
+        DataDirectoryCheck.requireSpace(directory, remedy);
     }
 }

@@ -193,9 +193,9 @@ public class ControllerConfiguration {
      */
     private static void halt(Throwable broken) {
         if (broken instanceof UnreadableMetadata) {
-            throw ServiceStart.end(broken);
+            throw ServiceStart.exit(broken);
         }
         LOG.error("the controller is shutting down, because its state is corrupt", broken);
-        OwnProcess.endBroken();
+        OwnProcess.exitAfterBug();
     }
 }

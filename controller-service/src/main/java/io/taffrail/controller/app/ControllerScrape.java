@@ -12,8 +12,8 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.metrics.Exposition;
 import io.taffrail.metrics.Exposition.Gauge;
-import io.taffrail.metrics.PartitionBound;
-import io.taffrail.metrics.PartitionBound.Detail;
+import io.taffrail.metrics.PartitionSeriesLimit;
+import io.taffrail.metrics.PartitionSeriesLimit.Detail;
 import java.util.Locale;
 
 /**
@@ -25,12 +25,12 @@ final class ControllerScrape implements MultiCollector {
 
     private final MetadataLog log;
     private final ChangeCounts counts;
-    private final PartitionBound bound;
+    private final PartitionSeriesLimit limit;
 
     ControllerScrape(MetadataLog log, ChangeCounts counts, int partitionsMax) {
         this.log = log;
         this.counts = counts;
-        this.bound = new PartitionBound("controller", partitionsMax);
+        this.limit = new PartitionSeriesLimit("controller", partitionsMax);
     }
 
     @Override
@@ -38,39 +38,40 @@ final class ControllerScrape implements MultiCollector {
         var exposition = new Exposition();
         MetadataImage image = log.image();
         boolean isLeader = log.isLeader();
-        ClusterReading reading = ClusterReading.of(image);
-        ours(exposition, reading);
+        PartitionCounts partitionCounts = PartitionCounts.of(image);
+        taffrailMetrics(exposition, partitionCounts);
         nodes(exposition, image);
-        kafkas(exposition, image, reading, isLeader);
+        kafkaMetrics(exposition, image, partitionCounts, isLeader);
         if (isLeader) {
             quorum(exposition);
-            exporters(exposition, image, reading);
+            exporterMetrics(exposition, image, partitionCounts);
         }
         return exposition.snapshots();
     }
 
-    private static void ours(Exposition to, ClusterReading reading) {
-        to.gauge("taffrail_topics", "Topics in the cluster").is(reading.topics());
-        to.gauge("taffrail_partitions", "Partitions of all topics").is(reading.partitions());
+    private static void taffrailMetrics(Exposition to, PartitionCounts partitionCounts) {
+        to.gauge("taffrail_topics", "Topics in the cluster").add(partitionCounts.topics());
+        to.gauge("taffrail_partitions", "Partitions of all topics")
+                .add(partitionCounts.partitions());
         to.gauge("taffrail_partitions_max", "Maximum number of partitions that the nodes can hold")
-                .is(ClusterSize.of(Runtime.getRuntime().maxMemory()).partitionsMax());
+                .add(ClusterSize.of(Runtime.getRuntime().maxMemory()).partitionsMax());
         to.gauge("taffrail_offline_partitions", "Partitions without a leader")
-                .is(reading.offline());
+                .add(partitionCounts.offline());
         to.gauge(
                         "taffrail_under_replicated_partitions",
                         "Partitions with fewer in-sync replicas than replicas")
-                .is(reading.underReplicated());
+                .add(partitionCounts.underReplicated());
         to.gauge(
                         "taffrail_under_min_isr_partitions",
                         "Partitions with fewer in-sync replicas than min.insync.replicas, which reject writes with"
                                 + " acks=all")
-                .is(reading.underMinIsr());
+                .add(partitionCounts.underMinIsr());
         to.gauge("taffrail_reassigning_partitions", "Partitions being reassigned")
-                .is(reading.reassigning());
+                .add(partitionCounts.reassigning());
         to.gauge(
                         "taffrail_not_preferred_leaders",
                         "Partitions whose leader is not the preferred replica")
-                .is(reading.notPreferred());
+                .add(partitionCounts.notPreferred());
     }
 
     private static void nodes(Exposition to, MetadataImage image) {
@@ -82,7 +83,7 @@ final class ControllerScrape implements MultiCollector {
                         image.nodes().stream()
                                 .filter(node -> node.role() == role && state(node).equals(state))
                                 .count();
-                nodes.is(count, "role", word, "state", state);
+                nodes.add(count, "role", word, "state", state);
             }
         }
     }
@@ -103,61 +104,64 @@ final class ControllerScrape implements MultiCollector {
                         "Time since a controller last responded to the leader");
         for (QuorumStatus.Voter voter : status.voters()) {
             if (voter.silentMs() != QuorumStatus.UNKNOWN) {
-                silences.is(voter.silentMs() / 1000.0, "node", Integer.toString(voter.id()));
+                silences.add(voter.silentMs() / 1000.0, "node", Integer.toString(voter.id()));
             }
             if (voter.lastIndex() != QuorumStatus.UNKNOWN) {
                 long lag = Math.max(0, status.appliedIndex() - voter.lastIndex());
-                lags.is(lag, "node", Integer.toString(voter.id()));
+                lags.add(lag, "node", Integer.toString(voter.id()));
             }
         }
     }
 
-    private void kafkas(
-            Exposition to, MetadataImage image, ClusterReading reading, boolean isLeader) {
+    private void kafkaMetrics(
+            Exposition to, MetadataImage image, PartitionCounts partitionCounts, boolean isLeader) {
         String prefix = "kafka_controller_kafkacontroller_";
         long one = isLeader ? 1 : 0;
         long fenced =
                 image.nodes().stream()
                         .filter(node -> node.role() == NodeRole.BROKER && node.fenced())
                         .count();
-        to.gauge(prefix + "activecontrollercount", "1 on the active controller").is(one);
+        to.gauge(prefix + "activecontrollercount", "1 on the active controller").add(one);
         to.gauge(prefix + "offlinepartitionscount", "Partitions without a leader")
-                .is(one * reading.offline());
-        to.gauge(prefix + "globaltopiccount", "Topics").is(one * reading.topics());
-        to.gauge(prefix + "globalpartitioncount", "Partitions").is(one * reading.partitions());
+                .add(one * partitionCounts.offline());
+        to.gauge(prefix + "globaltopiccount", "Topics").add(one * partitionCounts.topics());
+        to.gauge(prefix + "globalpartitioncount", "Partitions")
+                .add(one * partitionCounts.partitions());
         to.gauge(
                         prefix + "preferredreplicaimbalancecount",
                         "Partitions whose leader is not the preferred replica")
-                .is(one * reading.notPreferred());
-        to.gauge(prefix + "activebrokercount", "Active brokers").is(one * image.brokers().size());
-        to.gauge(prefix + "fencedbrokercount", "Fenced brokers").is(one * fenced);
+                .add(one * partitionCounts.notPreferred());
+        to.gauge(prefix + "activebrokercount", "Active brokers").add(one * image.brokers().size());
+        to.gauge(prefix + "fencedbrokercount", "Fenced brokers").add(one * fenced);
         to.gauge(
                         prefix + "lastappliedrecordoffset",
                         "Index of the last metadata log entry applied on this node")
-                .is(image.appliedIndex());
+                .add(image.appliedIndex());
         to.counter(
                         "kafka_controller_controllerstats_uncleanleaderelections",
                         "Unclean leader elections")
-                .is(counts.uncleanElections());
+                .add(counts.uncleanElections());
         to.counter("kafka_controller_controllerstats_leaderelections", "Leader elections")
-                .is(counts.elections());
+                .add(counts.elections());
     }
 
     /**
      * The replica metrics of kafka_exporter. Brokers report its offset metrics, and gateways its
      * group metrics.
      */
-    private void exporters(Exposition to, MetadataImage image, ClusterReading reading) {
-        to.gauge("kafka_brokers", "Active brokers").is(image.brokers().size());
+    private void exporterMetrics(
+            Exposition to, MetadataImage image, PartitionCounts partitionCounts) {
+        to.gauge("kafka_brokers", "Active brokers").add(image.brokers().size());
         Detail detail =
-                bound.detail(
-                        Math.toIntExact(reading.topics()), Math.toIntExact(reading.partitions()));
+                limit.detail(
+                        Math.toIntExact(partitionCounts.topics()),
+                        Math.toIntExact(partitionCounts.partitions()));
         if (detail == Detail.SUMS) {
             return;
         }
         Gauge partitions = to.gauge("kafka_topic_partitions", "Partitions of the topic");
         for (TopicImage topic : image.topics()) {
-            partitions.is(topic.partitions().size(), "topic", topic.name());
+            partitions.add(topic.partitions().size(), "topic", topic.name());
         }
         if (detail == Detail.PARTITIONS) {
             partitions(to, image);
@@ -181,11 +185,11 @@ final class ControllerScrape implements MultiCollector {
                 String[] labels = {
                     "topic", topic.name(), "partition", Integer.toString(partition.partition())
                 };
-                leaders.is(partition.leader(), labels);
-                preferred.is(ClusterReading.isPreferred(partition) ? 1 : 0, labels);
-                replicas.is(partition.replicas().size(), labels);
-                inSync.is(partition.isr().size(), labels);
-                lacking.is(ClusterReading.isUnderReplicated(partition) ? 1 : 0, labels);
+                leaders.add(partition.leader(), labels);
+                preferred.add(PartitionCounts.isPreferred(partition) ? 1 : 0, labels);
+                replicas.add(partition.replicas().size(), labels);
+                inSync.add(partition.isr().size(), labels);
+                lacking.add(PartitionCounts.isUnderReplicated(partition) ? 1 : 0, labels);
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.taffrail.controller.balance;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.decide.LeaderBalance;
@@ -59,23 +59,23 @@ public final class BalanceWatch implements MetadataLog.Listener {
         loop.execute(() -> {
             term++;
             if (isLeader) {
-                lookLater(term, intervalMs(configs()));
+                checkLater(term, intervalMs(configs()));
             }
         });
     }
 
-    private void lookLater(int ofTerm, long delayMs) {
+    private void checkLater(int ofTerm, long delayMs) {
         loop.schedule(
                 delayMs,
                 () -> {
                     if (ofTerm == term) {
-                        lookLater(ofTerm, look());
+                        checkLater(ofTerm, check());
                     }
                 });
     }
 
     /** Proposes the elections that are due, and returns the milliseconds until the next check. */
-    private long look() {
+    private long check() {
         EffectiveConfigs configs = configs();
         if (!configs.brokerBoolean(BrokerConfigs.AUTO_LEADER_REBALANCE_ENABLE)) {
             return intervalMs(configs);
@@ -94,8 +94,8 @@ public final class BalanceWatch implements MetadataLog.Listener {
     }
 
     private static void onReply(CommandReply reply) {
-        if (reply instanceof Refused refused) {
-            LOG.warn("leadership is not balanced yet: {}", refused.rejected().message());
+        if (reply instanceof Rejected rejected) {
+            LOG.warn("leadership is not balanced yet: {}", rejected.rejected().message());
         }
     }
 

@@ -2,7 +2,7 @@ package io.taffrail.controller.balance;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.decide.RebalanceRules;
@@ -72,12 +72,12 @@ public final class RebalanceWatch implements MetadataLog.Listener {
     }
 
     private void onReply(@Nullable CommandReply reply, int ofTerm) {
-        if (reply instanceof Refused refused) {
+        if (reply instanceof Rejected rejected) {
             LOG.warn(
                     "cannot finish a rebalance or a decommission yet: {}",
-                    refused.rejected().message());
+                    rejected.rejected().message());
         }
-        checkAfter(reply instanceof Refused ? RETRY_MS : INTERVAL_MS, ofTerm);
+        checkAfter(reply instanceof Rejected ? RETRY_MS : INTERVAL_MS, ofTerm);
     }
 
     private CompletableFuture<CommandReply> step() {
@@ -92,7 +92,7 @@ public final class RebalanceWatch implements MetadataLog.Listener {
             for (ControllerCommand command : RebalanceRules.finish(image, state)) {
                 last =
                         last.thenCompose(reply ->
-                                reply instanceof Refused
+                                reply instanceof Rejected
                                         ? CompletableFuture.completedFuture(reply)
                                         : log.propose(command, PRINCIPAL));
             }

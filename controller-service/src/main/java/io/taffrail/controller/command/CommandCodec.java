@@ -43,7 +43,7 @@ public final class CommandCodec {
     static final int VERSION = 1;
 
     /** The initial feature level of versions that did not record it in the command. */
-    private static final short UNWRITTEN_LEVEL = 4;
+    private static final short IMPLICIT_LEVEL = 4;
 
     private CommandCodec() {}
 
@@ -75,8 +75,8 @@ public final class CommandCodec {
     private static void write(FieldWriter out, ControllerCommand command) {
         switch (command) {
             case CreateCluster c -> {
-                out.u8(c.level() == UNWRITTEN_LEVEL ? 1 : 17);
-                if (c.level() != UNWRITTEN_LEVEL) {
+                out.u8(c.level() == IMPLICIT_LEVEL ? 1 : 17);
+                if (c.level() != IMPLICIT_LEVEL) {
                     out.number(c.level());
                 }
             }
@@ -159,7 +159,7 @@ public final class CommandCodec {
     private static ControllerCommand read(FieldReader in) {
         int tag = in.u8();
         return switch (tag) {
-            case 1 -> new CreateCluster(UNWRITTEN_LEVEL);
+            case 1 -> new CreateCluster(IMPLICIT_LEVEL);
             case 2 ->
                     new CreateTopic(
                             in.text(),

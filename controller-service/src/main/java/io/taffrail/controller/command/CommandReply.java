@@ -2,8 +2,8 @@ package io.taffrail.controller.command;
 
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.kernel.access.Acl;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.util.List;
 import java.util.UUID;
@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
 public sealed interface CommandReply {
 
     /** The command was rejected, and nothing changed. */
-    record Refused(Rejected rejected) implements CommandReply {
-        public static Refused because(ErrorCode reason, String message, Object... values) {
-            return new Refused(new Rejected(reason, message.formatted(values)));
+    record Rejected(Rejection rejected) implements CommandReply {
+        public static Rejected because(ErrorCode reason, String message, Object... values) {
+            return new Rejected(new Rejection(reason, message.formatted(values)));
         }
     }
 
     /** The command succeeded, and has no result data. */
     record Accepted() implements CommandReply {}
 
-    record TopicMade(UUID topicId, int partitions, int replicationFactor) implements CommandReply {}
+    record CreatedTopic(UUID topicId, int partitions, int replicationFactor)
+            implements CommandReply {}
 
     /** The node is registered with that epoch. */
     record NodeAdmitted(long epoch) implements CommandReply {}
@@ -61,13 +62,13 @@ public sealed interface CommandReply {
     record ProducerIds(long first, int count) implements CommandReply {}
 
     /**
-     * @param refused null if the proposal was accepted
+     * @param rejection null if the proposal was accepted
      * @param state the partition's current state, or null if it does not exist
      */
-    record IsrOutcome(@Nullable Rejected refused, @Nullable PartitionImage state) {}
+    record IsrOutcome(@Nullable Rejection rejection, @Nullable PartitionImage state) {}
 
     /**
-     * @param refused null on success
+     * @param rejection null on success
      */
-    record PartitionOutcome(PartitionName partition, @Nullable Rejected refused) {}
+    record PartitionOutcome(PartitionName partition, @Nullable Rejection rejection) {}
 }

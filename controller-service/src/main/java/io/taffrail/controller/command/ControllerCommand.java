@@ -22,9 +22,10 @@ public sealed interface ControllerCommand {
 
     /**
      * Assigns an id to a new cluster. It is the first command of every log.
+     *
      * @param level the initial feature level. It is recorded because a later version that replays
-     * the log would otherwise start at a higher level, and reject the nodes that registered at the
-     * time
+     *     the log would otherwise start at a higher level, and reject the nodes that registered at
+     *     the time
      */
     record CreateCluster(short level) implements ControllerCommand {
 
@@ -57,7 +58,7 @@ public sealed interface ControllerCommand {
     /**
      * @param total the new partition count
      * @param assignment the brokers of each new partition, or empty to let the controller place
-     * them
+     *     them
      */
     record CreatePartitions(String topic, int total, List<List<Integer>> assignment)
             implements ControllerCommand {
@@ -68,6 +69,7 @@ public sealed interface ControllerCommand {
 
     /**
      * Changes the settings of one resource atomically.
+     *
      * @param replacesAll whether settings that are not listed revert to their defaults
      */
     record AlterConfigs(ConfigResource resource, List<ConfigEdit> edits, boolean replacesAll)
@@ -80,7 +82,7 @@ public sealed interface ControllerCommand {
     /**
      * @param clusterId the cluster that the node's data belongs to, or empty if it has none yet
      * @param levels the feature levels that the node supports; null while the cluster's level
-     * predates this field
+     *     predates this field
      * @param settings the data-related settings that a broker declares; empty below level 7
      */
     record RegisterNode(
@@ -179,8 +181,9 @@ public sealed interface ControllerCommand {
 
     /**
      * Elects leaders (KIP-183, KIP-460). Each partition is decided independently.
+     *
      * @param unclean whether a partition without a leader may elect a replica that lacks
-     * acknowledged records; otherwise the preferred replica is elected
+     *     acknowledged records; otherwise the preferred replica is elected
      * @param partitions null for all
      */
     record ElectLeaders(boolean unclean, @Nullable List<PartitionName> partitions)
@@ -192,6 +195,7 @@ public sealed interface ControllerCommand {
 
     /**
      * Reassigns partitions (KIP-455). Each partition is decided independently.
+     *
      * @param mayResize whether a partition's replication factor may change (KIP-860)
      */
     record ReassignPartitions(boolean mayResize, List<Reassignment> reassignments)
@@ -277,7 +281,7 @@ public sealed interface ControllerCommand {
     /**
      * @param leaderEpoch the sender's leader epoch
      * @param partitionEpoch the partition epoch that the sender knows; the proposal is stale if it
-     * has changed
+     *     has changed
      */
     record IsrProposal(
             UUID topicId,

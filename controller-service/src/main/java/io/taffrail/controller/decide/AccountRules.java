@@ -2,7 +2,7 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessChange.Audit;
@@ -75,15 +75,15 @@ final class AccountRules {
     private static Decision<MetadataEvent, CommandReply> createKey(
             MetadataImage image, ApiKey key, long nowMs) {
         if (key.label().length() > NAME_LENGTH_MAX) {
-            return refuse(
+            return reject(
                     ErrorCode.INVALID_REQUEST,
                     "the label has %d characters: use at most %d",
                     key.label().length(),
                     NAME_LENGTH_MAX);
         }
-        return key.origin().holds(image.access(), key.user())
+        return key.origin().isValid(image.access(), key.user())
                 ? UserRules.changeApiKey(image, new ChangeApiKey(key.id(), key), nowMs)
-                : refuse(
+                : reject(
                         ErrorCode.SASL_AUTHENTICATION_FAILED,
                         "the credential of %s was revoked: authenticate again",
                         key.user());
@@ -153,7 +153,7 @@ final class AccountRules {
         do {
             before = events.size();
             for (ApiKey key : access.apiKeys().values()) {
-                if (!key.origin().holds(access, key.user())) {
+                if (!key.origin().isValid(access, key.user())) {
                     events.add(new ApiKeyChanged(key.id(), null));
                     access = access.with(key.id(), null);
                 }
@@ -174,7 +174,7 @@ final class AccountRules {
             Account account, SetMembership command) {
         for (String name : List.of(command.group(), command.user())) {
             if (name.isBlank() || name.equals("*") || name.length() > NAME_LENGTH_MAX) {
-                return refuse(
+                return reject(
                         ErrorCode.INVALID_REQUEST,
                         "'%s' is not a valid user or group name: use 1 to %d characters, and no wildcard",
                         name,
@@ -196,7 +196,7 @@ final class AccountRules {
         Map<String, Long> signedOut = new HashMap<>(account.signedOut());
         signedOut.values().removeIf(expiresMs -> expiresMs < nowMs);
         if (command.session().isEmpty() || signedOut.size() >= SIGNED_OUT_MAX) {
-            return refuse(
+            return reject(
                     ErrorCode.INVALID_REQUEST,
                     "the session of %s cannot be revoked individually: change the password instead",
                     command.user());
@@ -210,7 +210,7 @@ final class AccountRules {
     }
 
     /** The removals that a downgrade needs, so that older versions can read a snapshot. */
-    static List<MetadataEvent> withdrawn(AccessImage access) {
+    static List<MetadataEvent> downgradeEvents(AccessImage access) {
         List<MetadataEvent> events = new ArrayList<>();
         access.accounts()
                 .keySet()
@@ -230,8 +230,8 @@ final class AccountRules {
         return new Decision<>(events, new Accepted());
     }
 
-    private static Decision<MetadataEvent, CommandReply> refuse(
+    private static Decision<MetadataEvent, CommandReply> reject(
             ErrorCode reason, String message, Object... values) {
-        return Decision.unchanged(Refused.because(reason, message, values));
+        return Decision.unchanged(Rejected.because(reason, message, values));
     }
 }

@@ -3,7 +3,7 @@ package io.taffrail.controller.decide;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
@@ -41,10 +41,10 @@ public final class BrokerRules {
             MetadataImage image, RegisterNode command, long index) {
         int id = command.nodeId();
         if (id < 0) {
-            return refuse(ErrorCode.INVALID_REQUEST, "node id %d is negative", id);
+            return reject(ErrorCode.INVALID_REQUEST, "node id %d is negative", id);
         }
         if (!command.clusterId().isEmpty() && !command.clusterId().equals(image.clusterId())) {
-            return refuse(
+            return reject(
                     ErrorCode.INCONSISTENT_CLUSTER_ID,
                     "node %d has data from cluster %s, but this is cluster %s: point it to its own controller,"
                             + " or give it an empty directory",
@@ -52,12 +52,12 @@ public final class BrokerRules {
                     command.clusterId(),
                     image.clusterId());
         }
-        Optional<Refused> misfit = FeatureRules.misfit(image, id, command.levels());
-        if (misfit.isPresent()) {
-            return Decision.unchanged(misfit.get());
+        Optional<Rejected> violation = FeatureRules.checkNodeLevels(image, id, command.levels());
+        if (violation.isPresent()) {
+            return Decision.unchanged(violation.get());
         }
-        if (RebalanceRules.isOfDecommissioned(image, command)) {
-            return refuse(
+        if (RebalanceRules.isDecommissionedBroker(image, command)) {
+            return reject(
                     ErrorCode.POLICY_VIOLATION,
                     "broker %d was decommissioned: start it with empty log directories",
                     id);
@@ -67,7 +67,7 @@ public final class BrokerRules {
             return Decision.unchanged(new NodeAdmitted(present.epoch()));
         }
         if (present != null && !present.fenced() && isSecondProcess(present, command)) {
-            return refuse(
+            return reject(
                     ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                     "node %d is already running at %s: stop it, or give this node another id",
                     id,
@@ -88,27 +88,27 @@ public final class BrokerRules {
         events.addAll(RebalanceRules.whenRegistered(image, id));
         events.add(new NodeRegistered(node));
         List<MetadataEvent> elections =
-                ElectionRules.whenGone(image, id, ChangeReason.LEADER_FENCED);
+                ElectionRules.whenInactive(image, id, ChangeReason.LEADER_FENCED);
         events.addAll(elections);
         if (present != null && hasLostItsLogs(image, present, command)) {
             MetadataImage without = image;
             for (MetadataEvent event : events) {
                 without = without.evolve(event, index);
             }
-            events.addAll(ElectionRules.whenLost(without, id));
+            events.addAll(ElectionRules.whenLogsLost(without, id));
         }
         return new Decision<>(events, new NodeAdmitted(index));
     }
 
     static Decision<MetadataEvent, CommandReply> fence(MetadataImage image, FenceNode command) {
-        Optional<Refused> stale = staleness(image, command.nodeId(), command.epoch());
+        Optional<Rejected> stale = checkEpoch(image, command.nodeId(), command.epoch());
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }
         if (isFenced(image, command.nodeId())) {
             return Decision.unchanged(new Accepted());
         }
-        return gone(
+        return withElections(
                 image,
                 new NodeFenced(command.nodeId(), command.epoch()),
                 command.nodeId(),
@@ -116,7 +116,7 @@ public final class BrokerRules {
     }
 
     static Decision<MetadataEvent, CommandReply> unfence(MetadataImage image, UnfenceNode command) {
-        Optional<Refused> stale = staleness(image, command.nodeId(), command.epoch());
+        Optional<Rejected> stale = checkEpoch(image, command.nodeId(), command.epoch());
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }
@@ -125,13 +125,13 @@ public final class BrokerRules {
         }
         var events = new ArrayList<MetadataEvent>();
         events.add(new NodeUnfenced(command.nodeId(), command.epoch()));
-        events.addAll(ElectionRules.whenBack(image, command.nodeId()));
+        events.addAll(ElectionRules.whenUnfenced(image, command.nodeId()));
         return new Decision<>(events, new Accepted());
     }
 
     static Decision<MetadataEvent, CommandReply> beginShutdown(
             MetadataImage image, BeginShutdown command) {
-        Optional<Refused> stale = staleness(image, command.nodeId(), command.epoch());
+        Optional<Rejected> stale = checkEpoch(image, command.nodeId(), command.epoch());
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }
@@ -139,7 +139,7 @@ public final class BrokerRules {
         if (node == null || !node.isActive()) {
             return Decision.unchanged(new Accepted());
         }
-        return gone(
+        return withElections(
                 image,
                 new NodeShutdownBegun(command.nodeId(), command.epoch()),
                 command.nodeId(),
@@ -149,25 +149,26 @@ public final class BrokerRules {
     static Decision<MetadataEvent, CommandReply> unregister(
             MetadataImage image, UnregisterNode command) {
         if (image.node(command.nodeId()) == null) {
-            return refuse(
+            return reject(
                     ErrorCode.BROKER_ID_NOT_REGISTERED,
                     "node %d is not registered",
                     command.nodeId());
         }
         // A decommission was checked when it started, and its node may have left the quorum.
-        Optional<String> objection = ClusterSettings.removalObjection(image, command.nodeId());
-        if (objection.isPresent() && !RebalanceConfigs.isDecommissioned(image, command.nodeId())) {
-            return refuse(ErrorCode.INVALID_REQUEST, "%s", objection.get());
+        Optional<String> rejection = ClusterSettings.removalRejection(image, command.nodeId());
+        if (rejection.isPresent() && !RebalanceConfigs.isDecommissioned(image, command.nodeId())) {
+            return reject(ErrorCode.INVALID_REQUEST, "%s", rejection.get());
         }
         // The node may return with an empty disk, so none of its replicas stays in an ISR or ELR.
         var events = new ArrayList<MetadataEvent>();
         events.add(new NodeUnregistered(command.nodeId()));
-        events.addAll(ElectionRules.whenGone(image, command.nodeId(), ChangeReason.LEADER_FENCED));
+        events.addAll(
+                ElectionRules.whenInactive(image, command.nodeId(), ChangeReason.LEADER_FENCED));
         MetadataImage without = image;
         for (MetadataEvent event : events) {
             without = without.evolve(event, image.appliedIndex());
         }
-        events.addAll(ElectionRules.whenLost(without, command.nodeId()));
+        events.addAll(ElectionRules.whenLogsLost(without, command.nodeId()));
         return new Decision<>(events, new Accepted());
     }
 
@@ -185,11 +186,11 @@ public final class BrokerRules {
     /**
      * Rejects a request from an unregistered node or another registration of it, or returns empty.
      */
-    static Optional<Refused> staleness(MetadataImage image, int nodeId, long epoch) {
+    static Optional<Rejected> checkEpoch(MetadataImage image, int nodeId, long epoch) {
         NodeImage node = image.node(nodeId);
         if (node == null) {
             return Optional.of(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.BROKER_ID_NOT_REGISTERED,
                             "node %d is not registered: register it first",
                             nodeId));
@@ -197,7 +198,7 @@ public final class BrokerRules {
         return node.epoch() == epoch
                 ? Optional.empty()
                 : Optional.of(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.STALE_BROKER_EPOCH,
                                 "node %d sent epoch %d, but is registered with epoch %d: register again",
                                 nodeId,
@@ -247,17 +248,17 @@ public final class BrokerRules {
         return node != null && node.fenced();
     }
 
-    private static Decision<MetadataEvent, CommandReply> gone(
+    private static Decision<MetadataEvent, CommandReply> withElections(
             MetadataImage image, MetadataEvent what, int nodeId, ChangeReason reason) {
-        List<MetadataEvent> elections = ElectionRules.whenGone(image, nodeId, reason);
+        List<MetadataEvent> elections = ElectionRules.whenInactive(image, nodeId, reason);
         var events = new ArrayList<MetadataEvent>(elections.size() + 1);
         events.add(what);
         events.addAll(elections);
         return new Decision<>(events, new Accepted());
     }
 
-    private static Decision<MetadataEvent, CommandReply> refuse(
+    private static Decision<MetadataEvent, CommandReply> reject(
             ErrorCode reason, String message, Object... values) {
-        return Decision.unchanged(Refused.because(reason, message, values));
+        return Decision.unchanged(Rejected.because(reason, message, values));
     }
 }

@@ -1,7 +1,7 @@
 package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
@@ -46,7 +46,7 @@ final class ClusterSettingsRules {
                                 && alter.resource().equals(ConfigResource.ALL_BROKERS));
         if (!isRelevant
                 || !ClusterSettings.areSupported(before)
-                || decision.reply() instanceof Refused) {
+                || decision.reply() instanceof Rejected) {
             return decision;
         }
         var rules = new ClusterSettingsRules(before, index);

@@ -1,6 +1,6 @@
 package io.taffrail.controller.decide;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
@@ -13,6 +13,7 @@ import java.util.Optional;
  * The limit on a cluster's partition count. Every node keeps the metadata of all partitions, so the
  * limit of one node applies to the whole cluster. It is checked before a command is logged, because
  * controllers may have different heap sizes and must apply the log identically.
+ *
  * @param partitionsMax the limit for all topics together
  */
 public record ClusterSize(int partitionsMax) {
@@ -22,7 +23,7 @@ public record ClusterSize(int partitionsMax) {
 
     /**
      * @param heapBytes this controller's maximum heap size; brokers and gateways are assumed to
-     * have as much
+     *     have as much
      */
     public static ClusterSize of(long heapBytes) {
         return new ClusterSize(
@@ -31,23 +32,24 @@ public record ClusterSize(int partitionsMax) {
 
     /**
      * Why the command must not be logged, or empty if it may.
-     * @param underWay partitions that were requested and are not in the image yet
+     *
+     * @param inFlight partitions that were requested and are not in the image yet
      */
-    public Optional<Refused> objection(
-            MetadataImage image, ControllerCommand command, long underWay) {
+    public Optional<Rejected> rejection(
+            MetadataImage image, ControllerCommand command, long inFlight) {
         long added = added(image, command);
         if (added <= 0) {
             return Optional.empty();
         }
         long present =
-                underWay
+                inFlight
                         + image.topics().stream()
                                 .mapToLong(topic -> topic.partitions().size())
                                 .sum();
         return present + added <= partitionsMax
                 ? Optional.empty()
                 : Optional.of(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.POLICY_VIOLATION,
                                 "the cluster has %d partitions, and %d more would exceed the limit of %d for its nodes'"
                                         + " heaps: delete topics, request fewer partitions, or increase the heap on all nodes"

@@ -2,7 +2,7 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.kernel.config.BrokerConfigs;
@@ -11,8 +11,8 @@ import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigType;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -35,54 +35,55 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigRules {
 
-    private static final Set<String> BEARING_ON_ELECTIONS =
+    private static final Set<String> AFFECTING_ELECTIONS =
             Set.of(TopicConfigs.MIN_INSYNC_REPLICAS, TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE);
 
     private ConfigRules() {}
 
     static Decision<MetadataEvent, CommandReply> alter(MetadataImage image, AlterConfigs command) {
-        Optional<Rejected> missing = missing(image, command.resource());
+        Optional<Rejection> missing = missing(image, command.resource());
         if (missing.isPresent()) {
-            return Decision.unchanged(new Refused(missing.get()));
+            return Decision.unchanged(new Rejected(missing.get()));
         }
         Map<String, String> before = image.configs(command.resource());
         var after =
                 new TreeMap<String, String>(
                         command.replacesAll() ? RebalanceRules.managed(before) : before);
         for (ConfigEdit edit : command.edits()) {
-            Optional<Rejected> refusal = apply(command.resource(), edit, after);
-            if (refusal.isPresent()) {
-                return Decision.unchanged(new Refused(refusal.get()));
+            Optional<Rejection> rejection = apply(command.resource(), edit, after);
+            if (rejection.isPresent()) {
+                return Decision.unchanged(new Rejected(rejection.get()));
             }
         }
-        Optional<Rejected> objection =
-                AgreedSettings.premature(image, after)
-                        .or(() -> RebalanceRules.lostMembers(before, after));
-        if (objection.isPresent()) {
-            return Decision.unchanged(new Refused(objection.get()));
+        Optional<Rejection> error =
+                LevelGatedSettings.checkLevel(image, after)
+                        .or(() -> RebalanceRules.memberRemovalRejection(before, after));
+        if (error.isPresent()) {
+            return Decision.unchanged(new Rejected(error.get()));
         }
-        Optional<Rejected> refusal =
+        Optional<Rejection> rejection =
                 switch (command.resource().type()) {
-                    case TOPIC -> TopicConfigs.refusal(after);
-                    case BROKER -> BrokerConfigs.refusalOfChange(after);
-                    case GROUP -> QueueRules.conclude(image, after);
+                    case TOPIC -> TopicConfigs.rejection(after);
+                    case BROKER -> BrokerConfigs.dynamicChangeRejection(after);
+                    case GROUP -> QueueRules.validateGroupSettings(image, after);
                     // The controllers validated these settings at startup.
                     case CONTROLLER -> Optional.empty();
                 };
-        return refusal.<Decision<MetadataEvent, CommandReply>>map(
-                        rejected -> Decision.unchanged(new Refused(rejected)))
+        return rejection
+                .<Decision<MetadataEvent, CommandReply>>map(
+                        rejected -> Decision.unchanged(new Rejected(rejected)))
                 .orElseGet(() -> accepted(image, changes(command.resource(), before, after)));
     }
 
     private static Decision<MetadataEvent, CommandReply> accepted(
             MetadataImage image, List<MetadataEvent> changes) {
-        boolean bearsOnElections =
+        boolean affectsElections =
                 changes.stream()
                         .anyMatch(event ->
                                 event instanceof ConfigChanged changed
-                                        && BEARING_ON_ELECTIONS.contains(changed.key()));
+                                        && AFFECTING_ELECTIONS.contains(changed.key()));
         var events = new ArrayList<>(changes);
-        if (bearsOnElections) {
+        if (affectsElections) {
             MetadataImage changed = image;
             for (MetadataEvent event : changes) {
                 changed = changed.evolve(event, image.appliedIndex());
@@ -92,7 +93,7 @@ final class ConfigRules {
         return new Decision<>(events, new Accepted());
     }
 
-    private static Optional<Rejected> missing(MetadataImage image, ConfigResource resource) {
+    private static Optional<Rejection> missing(MetadataImage image, ConfigResource resource) {
         return switch (resource.type()) {
             case TOPIC ->
                     image.topic(resource.name()) != null
@@ -123,7 +124,7 @@ final class ConfigRules {
         return isId && image.node(Integer.parseInt(name)) != null;
     }
 
-    private static Optional<Rejected> apply(
+    private static Optional<Rejection> apply(
             ConfigResource resource, ConfigEdit edit, Map<String, String> settings) {
         boolean isOfAll = resource.equals(ConfigResource.ALL_BROKERS);
         if (isOfAll && edit.key().equals(BrokerConfigs.BROKER_DRAIN)) {
@@ -152,7 +153,7 @@ final class ConfigRules {
         };
     }
 
-    private static Optional<Rejected> applyToList(
+    private static Optional<Rejection> applyToList(
             ConfigEdit edit, @Nullable ConfigKey key, Map<String, String> settings) {
         if (key == null || key.type() != ConfigType.LIST) {
             return rejected(
@@ -160,19 +161,20 @@ final class ConfigRules {
                     "%s is not a list: set it instead of appending to it or subtracting from it",
                     edit.key());
         }
-        var words =
-                new LinkedHashSet<>(words(settings.getOrDefault(edit.key(), key.defaultValue())));
-        List<String> given = words(Objects.requireNonNullElse(edit.value(), ""));
+        var elements =
+                new LinkedHashSet<>(
+                        elements(settings.getOrDefault(edit.key(), key.defaultValue())));
+        List<String> given = elements(Objects.requireNonNullElse(edit.value(), ""));
         if (edit.operation() == ConfigEdit.Operation.APPEND) {
-            words.addAll(given);
+            elements.addAll(given);
         } else {
-            given.forEach(words::remove);
+            given.forEach(elements::remove);
         }
-        settings.put(edit.key(), String.join(",", words));
+        settings.put(edit.key(), String.join(",", elements));
         return Optional.empty();
     }
 
-    private static List<String> words(String list) {
+    private static List<String> elements(String list) {
         return Arrays.stream(list.split(","))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())
@@ -200,7 +202,8 @@ final class ConfigRules {
         };
     }
 
-    private static Optional<Rejected> rejected(ErrorCode reason, String message, Object... values) {
-        return Optional.of(new Rejected(reason, message.formatted(values)));
+    private static Optional<Rejection> rejected(
+            ErrorCode reason, String message, Object... values) {
+        return Optional.of(new Rejection(reason, message.formatted(values)));
     }
 }

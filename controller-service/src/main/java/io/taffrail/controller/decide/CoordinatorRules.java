@@ -45,7 +45,7 @@ final class CoordinatorRules {
     /** Appends the coordinator changes that the decision requires. */
     static Decision<MetadataEvent, CommandReply> completing(
             MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
-        if (decision.events().stream().noneMatch(CoordinatorRules::bearsOnOwners)) {
+        if (decision.events().stream().noneMatch(CoordinatorRules::affectsOwners)) {
             return decision;
         }
         MetadataImage after = image;
@@ -70,7 +70,7 @@ final class CoordinatorRules {
         return new Decision<>(events, decision.reply());
     }
 
-    private static boolean bearsOnOwners(MetadataEvent event) {
+    private static boolean affectsOwners(MetadataEvent event) {
         return switch (event) {
             case TopicCreated e -> CoordinatedTopics.contains(e.topic().name());
             case PartitionsAdded _, FeatureLevelChanged _ -> true;
@@ -110,13 +110,13 @@ final class CoordinatorRules {
     private static void addChanges(
             List<MetadataEvent> changes, TopicImage topic, List<Integer> owners) {
         Map<Integer, Integer> wanted = wantedOwners(topic, owners);
-        for (PartitionImage shard : topic.partitions()) {
-            int owner = wanted.getOrDefault(shard.partition(), PartitionImage.NO_COORDINATOR);
-            if (owner != shard.coordinator()) {
+        for (PartitionImage partition : topic.partitions()) {
+            int owner = wanted.getOrDefault(partition.partition(), PartitionImage.NO_COORDINATOR);
+            if (owner != partition.coordinator()) {
                 changes.add(
                         new PartitionChanged(
                                 topic.id(),
-                                shard.withCoordinator(owner),
+                                partition.withCoordinator(owner),
                                 ChangeReason.COORDINATOR_CHANGED));
             }
         }
@@ -130,20 +130,21 @@ final class CoordinatorRules {
         var owned = new TreeMap<Integer, Deque<Integer>>();
         owners.forEach(owner -> owned.put(owner, new ArrayDeque<>()));
         var orphans = new ArrayList<Integer>();
-        for (PartitionImage shard : topic.partitions()) {
-            Deque<Integer> present = owned.get(shard.coordinator());
+        for (PartitionImage partition : topic.partitions()) {
+            Deque<Integer> present = owned.get(partition.coordinator());
             if (present == null) {
-                orphans.add(shard.partition());
+                orphans.add(partition.partition());
             } else {
-                present.addLast(shard.partition());
+                present.addLast(partition.partition());
             }
         }
-        orphans.addAll(beyondTheirShare(owned, topic.partitions().size()));
-        for (int shard : orphans) {
-            ofTheFewest(owned).addLast(shard);
+        orphans.addAll(takeSurplus(owned, topic.partitions().size()));
+        for (int partition : orphans) {
+            leastLoaded(owned).addLast(partition);
         }
         var wanted = new HashMap<Integer, Integer>();
-        owned.forEach((owner, shards) -> shards.forEach(shard -> wanted.put(shard, owner)));
+        owned.forEach((owner, partitions) ->
+                partitions.forEach(partition -> wanted.put(partition, owner)));
         return wanted;
     }
 
@@ -151,12 +152,12 @@ final class CoordinatorRules {
      * Takes partitions from gateways that own more than their share. If the shares cannot be equal,
      * the larger ones go to the gateways that already own the most, which minimizes moves.
      */
-    private static List<Integer> beyondTheirShare(
-            TreeMap<Integer, Deque<Integer>> owned, int shards) {
+    private static List<Integer> takeSurplus(
+            TreeMap<Integer, Deque<Integer>> owned, int partitions) {
         List<Deque<Integer>> mostFirst = new ArrayList<>(owned.values());
         mostFirst.sort(Comparator.comparing(Deque<Integer>::size).reversed());
-        int share = shards / owned.size();
-        int larger = shards % owned.size();
+        int share = partitions / owned.size();
+        int larger = partitions % owned.size();
         var taken = new ArrayList<Integer>();
         for (int i = 0; i < mostFirst.size(); i++) {
             int most = i < larger ? share + 1 : share;
@@ -168,7 +169,7 @@ final class CoordinatorRules {
     }
 
     /** The partitions of the gateway that owns the fewest. The lowest id breaks ties. */
-    private static Deque<Integer> ofTheFewest(TreeMap<Integer, Deque<Integer>> owned) {
+    private static Deque<Integer> leastLoaded(TreeMap<Integer, Deque<Integer>> owned) {
         return owned.values().stream().min(Comparator.comparing(Deque::size)).orElseThrow();
     }
 }

@@ -3,7 +3,7 @@ package io.taffrail.controller.decide;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.ProducerIds;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand.AddAcls;
 import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
@@ -60,7 +60,7 @@ public final class Decider {
         var decision = decided(image, index, stamped);
         decision = ClusterSettingsRules.completing(image, index, stamped.command(), decision);
         decision = LongestLogRules.completing(image, index, decision);
-        decision = ReassignmentRules.completing(image, index, decision);
+        decision = ReassignmentRules.withCompletions(image, index, decision);
         decision = DrainRules.completing(image, index, decision);
         return CoordinatorRules.completing(image, index, decision);
     }
@@ -68,7 +68,7 @@ public final class Decider {
     private static Decision<MetadataEvent, CommandReply> decided(
             MetadataImage image, long index, StampedCommand stamped) {
         CommandStamp stamp = stamped.stamp();
-        Optional<Refused> premature = FeatureRules.premature(image, stamped.command());
+        Optional<Rejected> premature = FeatureRules.checkLevel(image, stamped.command());
         if (premature.isPresent()) {
             return Decision.unchanged(premature.get());
         }
@@ -116,7 +116,7 @@ public final class Decider {
 
     private static Decision<MetadataEvent, CommandReply> allocateProducerIds(
             MetadataImage image, AllocateProducerIds command, long nowMs) {
-        var stale = BrokerRules.staleness(image, command.nodeId(), command.epoch());
+        var stale = BrokerRules.checkEpoch(image, command.nodeId(), command.epoch());
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }
@@ -125,7 +125,7 @@ public final class Decider {
         long first = Math.max(image.nextProducerId(), floor);
         if (first > Long.MAX_VALUE - PRODUCER_IDS_COUNT) {
             return Decision.unchanged(
-                    Refused.because(ErrorCode.UNKNOWN_SERVER_ERROR, "producer ids are exhausted"));
+                    Rejected.because(ErrorCode.UNKNOWN_SERVER_ERROR, "producer ids are exhausted"));
         }
         return new Decision<>(
                 List.of(new ProducerIdsAllocated(command.nodeId(), first, PRODUCER_IDS_COUNT)),

@@ -46,10 +46,10 @@ final class DrainRules {
     /** Appends the leadership moves that the decision makes possible. */
     static Decision<MetadataEvent, CommandReply> completing(
             MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
-        boolean bearsOnLeaders =
+        boolean affectsLeaders =
                 decision.events().stream()
                         .anyMatch(event -> event instanceof PartitionChanged || isDrain(event));
-        if (!bearsOnLeaders) {
+        if (!affectsLeaders) {
             return decision;
         }
         MetadataImage after = image;

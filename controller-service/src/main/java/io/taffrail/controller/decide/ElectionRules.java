@@ -38,7 +38,8 @@ final class ElectionRules {
      * The changes when a node stops serving: it leaves every ISR that has another member, and each
      * partition that it leads gets another leader, or none.
      */
-    static List<MetadataEvent> whenGone(MetadataImage image, int nodeId, ChangeReason ofLeader) {
+    static List<MetadataEvent> whenInactive(
+            MetadataImage image, int nodeId, ChangeReason ofLeader) {
         var rules = new ElectionRules(image);
         return rules.changes((topic, partition) ->
                 partition.leader() == nodeId || partition.isr().contains(nodeId)
@@ -47,7 +48,7 @@ final class ElectionRules {
     }
 
     /** The changes when a node is unfenced: it leads the leaderless partitions that it can. */
-    static List<MetadataEvent> whenBack(MetadataImage image, int nodeId) {
+    static List<MetadataEvent> whenUnfenced(MetadataImage image, int nodeId) {
         var rules = new ElectionRules(image);
         return rules.changes((topic, partition) ->
                 !partition.hasLeader() && partition.hasReplica(nodeId)
@@ -65,7 +66,7 @@ final class ElectionRules {
      * The changes when a node has lost its logs: it leaves every ISR and ELR. A partition with no
      * other replica keeps it, because it could otherwise never have a leader.
      */
-    static List<MetadataEvent> whenLost(MetadataImage image, int nodeId) {
+    static List<MetadataEvent> whenLogsLost(MetadataImage image, int nodeId) {
         var rules = new ElectionRules(image);
         return rules.changes((topic, partition) -> {
             boolean counts = partition.isr().contains(nodeId) || partition.elr().contains(nodeId);
@@ -119,7 +120,7 @@ final class ElectionRules {
      * Elects any active replica, even one that may lack acknowledged records. Returns null if no
      * replica is active.
      */
-    static @Nullable Elected uncleanly(
+    static @Nullable Elected electUnclean(
             MetadataImage image, String topic, PartitionImage partition) {
         var rules = new ElectionRules(image);
         Elected longest = rules.logsOf(topic, partition).longestUnclean(rules.eligible::isActive);
@@ -188,7 +189,7 @@ final class ElectionRules {
         List<Integer> others = except(partition.isr(), nodeId);
         // The last replica stays in the ISR, because it has all records.
         List<Integer> isr = others.isEmpty() ? partition.isr() : others;
-        List<Integer> elr = eligible.beside(topic, partition, isr);
+        List<Integer> elr = eligible.forIsr(topic, partition, isr);
         if (partition.leader() != nodeId) {
             return same(partition, isr, elr)
                     ? null
@@ -241,7 +242,7 @@ final class ElectionRules {
         if (outside != null) {
             List<Integer> alone = List.of(outside);
             return new Elected(
-                    partition.withLeader(outside, alone, eligible.beside(topic, partition, alone)),
+                    partition.withLeader(outside, alone, eligible.forIsr(topic, partition, alone)),
                     ChangeReason.ELIGIBLE_LEADER_ELECTED);
         }
         Integer any = mayBeUnclean ? first(partition, canLead) : null;

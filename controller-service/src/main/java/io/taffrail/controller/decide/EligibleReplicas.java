@@ -29,12 +29,12 @@ final class EligibleReplicas {
     }
 
     /** The ELR that results when the given ISR replaces the partition's current one. */
-    List<Integer> beside(String topic, PartitionImage present, List<Integer> newIsr) {
-        return among(topic, present, present.replicas(), present.addingReplicas(), newIsr);
+    List<Integer> forIsr(String topic, PartitionImage present, List<Integer> newIsr) {
+        return forReplicas(topic, present, present.replicas(), present.addingReplicas(), newIsr);
     }
 
     /** The ELR that results when the given replicas and ISR replace the current ones. */
-    List<Integer> among(
+    List<Integer> forReplicas(
             String topic,
             PartitionImage present,
             List<Integer> replicas,

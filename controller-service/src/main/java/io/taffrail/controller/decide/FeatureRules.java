@@ -2,7 +2,7 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AccessCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
@@ -45,7 +45,7 @@ public final class FeatureRules {
     static final short LEVEL_OF_DRAIN = 2;
 
     /** From this level on, a node's registration includes the levels that it supports. */
-    public static final short LEVEL_OF_SAID_LEVELS = 2;
+    public static final short LEVEL_OF_DECLARED_LEVELS = 2;
 
     private static final RulesLevels FIRST = new RulesLevels((short) 1, (short) 1);
 
@@ -55,27 +55,27 @@ public final class FeatureRules {
      * Why the command must not be logged, or empty if it may: the cluster's level is too low, it
      * requests a level that this version does not support, or it would damage an internal topic.
      */
-    public static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
+    public static Optional<Rejected> rejection(MetadataImage image, ControllerCommand command) {
         return command instanceof UpdateFeature update
                 ? unsupported(update)
-                        .or(() -> QueueRules.ofDowngrade(image, update))
-                        .or(() -> NotificationRules.ofDowngrade(image, update))
-                : premature(image, command)
-                        .or(() -> AgreedSettings.ofOneBroker(command))
-                        .or(() -> QueueRules.objection(image, command))
-                        .or(() -> NotificationRules.objection(image, command))
-                        .or(() -> UserRules.objection(image, command))
-                        .or(() -> StateTopicRules.objection(image, command));
+                        .or(() -> QueueRules.downgradeRejection(image, update))
+                        .or(() -> NotificationRules.downgradeRejection(image, update))
+                : checkLevel(image, command)
+                        .or(() -> LevelGatedSettings.checkPerBroker(command))
+                        .or(() -> QueueRules.rejection(image, command))
+                        .or(() -> NotificationRules.rejection(image, command))
+                        .or(() -> UserRules.rejection(image, command))
+                        .or(() -> StateTopicRules.rejection(image, command));
     }
 
     /** Rejects a command that requires a higher level, or returns empty. */
-    static Optional<Refused> premature(MetadataImage image, ControllerCommand command) {
+    static Optional<Rejected> checkLevel(MetadataImage image, ControllerCommand command) {
         short needed = levelNeeded(command);
         short present = image.featureLevel(RULES);
         return present >= needed
                 ? Optional.empty()
                 : Optional.of(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.UNSUPPORTED_VERSION,
                                 "this operation requires %s level %d, but the cluster is at level %d: upgrade all nodes,"
                                         + " then run kafka-features upgrade --feature %s=%d",
@@ -90,13 +90,14 @@ public final class FeatureRules {
      * Why a node with those levels may not register, or empty. Null levels are those of the first
      * version.
      */
-    static Optional<Refused> misfit(MetadataImage image, int nodeId, @Nullable RulesLevels levels) {
+    static Optional<Rejected> checkNodeLevels(
+            MetadataImage image, int nodeId, @Nullable RulesLevels levels) {
         RulesLevels supported = levels == null ? FIRST : levels;
         short present = image.featureLevel(RULES);
-        return present < LEVEL_OF_SAID_LEVELS || supported.include(present)
+        return present < LEVEL_OF_DECLARED_LEVELS || supported.includes(present)
                 ? Optional.empty()
                 : Optional.of(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.UNSUPPORTED_VERSION,
                                 "node %d supports %s %s, but the cluster is at level %d: start it with the version that the"
                                         + " cluster runs",
@@ -119,18 +120,18 @@ public final class FeatureRules {
             return Decision.unchanged(new Accepted());
         }
         if (command.level() < present && !command.mayDowngrade()) {
-            return refuse(
+            return reject(
                     "%s is at level %d, and %d is lower: request a downgrade explicitly",
                     RULES, present, command.level());
         }
         if (command.level() < LEVEL_OF_DRAIN && !DrainRules.draining(image).isEmpty()) {
-            return refuse(
+            return reject(
                     "%s %d does not support draining, but brokers %s are being drained: end the drain first",
                     RULES, command.level(), DrainRules.draining(image));
         }
         Optional<String> shared = ClusterSettings.notDeclaredByAll(image);
         if (command.level() < RulesLevels.CLUSTER_SETTINGS && shared.isPresent()) {
-            return refuse(
+            return reject(
                     "brokers do not share settings below %s %d: start all of them with the cluster's %s first",
                     RULES, RulesLevels.CLUSTER_SETTINGS, shared.get());
         }
@@ -139,50 +140,50 @@ public final class FeatureRules {
             events.addAll(QueueRules.withoutCreators(image));
         }
         if (command.level() < RulesLevels.QUEUES && !image.access().webhooks().isEmpty()) {
-            return refuse(
+            return reject(
                     "webhooks are not supported below %s %d: delete them first",
                     RULES, RulesLevels.QUEUES);
         }
         if (command.level() < RulesLevels.ACCOUNTS) {
             if (image.access().accounts().values().stream()
                     .anyMatch(each -> !each.groups().isEmpty())) {
-                return refuse(
+                return reject(
                         "user groups are not supported below %s %d: remove their members first",
                         RULES, RulesLevels.ACCOUNTS);
             }
-            events.addAll(AccountRules.withdrawn(image.access()));
+            events.addAll(AccountRules.downgradeEvents(image.access()));
         }
         if (command.level() < RulesLevels.RESIZING) {
             List<Integer> joined = RebalanceRules.joinedBrokers(image);
             if (joined.size() > 1) {
-                return refuse(
+                return reject(
                         "%s %d does not support joined nodes, but nodes %s have joined each other: decommission all but one first",
                         RULES, command.level(), joined);
             }
-            events.addAll(RebalanceRules.withdrawn(image));
+            events.addAll(RebalanceRules.downgradeEvents(image));
         }
-        if (command.level() < AgreedSettings.LEVEL) {
-            Optional<Refused> inTheWay = AgreedSettings.inTheWay(image);
-            if (inTheWay.isPresent()) {
-                return Decision.unchanged(inTheWay.get());
+        if (command.level() < LevelGatedSettings.LEVEL) {
+            Optional<Rejected> blocker = LevelGatedSettings.downgradeRejection(image);
+            if (blocker.isPresent()) {
+                return Decision.unchanged(blocker.get());
             }
-            events.addAll(AgreedSettings.withdrawn(image));
+            events.addAll(LevelGatedSettings.downgradeEvents(image));
         }
         events.add(new FeatureLevelChanged(RULES, command.level()));
         return new Decision<>(events, new Accepted());
     }
 
-    private static Optional<Refused> unsupported(UpdateFeature command) {
+    private static Optional<Rejected> unsupported(UpdateFeature command) {
         if (!command.feature().equals(RULES)) {
             return Optional.of(
-                    refused(
+                    rejected(
                             "unknown feature %s: the supported features are %s",
                             command.feature(), RULES));
         }
         return command.level() >= RULES_LEVEL_MIN && command.level() <= RULES_LEVEL_MAX
                 ? Optional.empty()
                 : Optional.of(
-                        refused(
+                        rejected(
                                 "%s %d is outside the range %d to %d that this version supports",
                                 RULES, command.level(), RULES_LEVEL_MIN, RULES_LEVEL_MAX));
     }
@@ -195,7 +196,7 @@ public final class FeatureRules {
             return RulesLevels.ACCOUNTS;
         }
         if (command instanceof AccessCommand) {
-            return AgreedSettings.LEVEL;
+            return LevelGatedSettings.LEVEL;
         }
         if (!(command instanceof AlterConfigs alter)) {
             return 0;
@@ -207,14 +208,16 @@ public final class FeatureRules {
                 alter.edits().stream()
                         .map(ConfigEdit::key)
                         .anyMatch(BrokerConfigs.BROKER_DRAIN::equals);
-        return AgreedSettings.needLevel(alter) ? AgreedSettings.LEVEL : drains ? LEVEL_OF_DRAIN : 0;
+        return LevelGatedSettings.needsLevel(alter)
+                ? LevelGatedSettings.LEVEL
+                : drains ? LEVEL_OF_DRAIN : 0;
     }
 
-    private static Decision<MetadataEvent, CommandReply> refuse(String message, Object... values) {
-        return Decision.unchanged(refused(message, values));
+    private static Decision<MetadataEvent, CommandReply> reject(String message, Object... values) {
+        return Decision.unchanged(rejected(message, values));
     }
 
-    private static Refused refused(String message, Object... values) {
-        return Refused.because(ErrorCode.INVALID_UPDATE_VERSION, message, values);
+    private static Rejected rejected(String message, Object... values) {
+        return Rejected.because(ErrorCode.INVALID_UPDATE_VERSION, message, values);
     }
 }

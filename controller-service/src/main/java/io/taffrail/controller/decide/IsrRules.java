@@ -3,12 +3,12 @@ package io.taffrail.controller.decide;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.IsrOutcome;
 import io.taffrail.controller.command.CommandReply.IsrOutcomes;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.IsrMember;
 import io.taffrail.controller.command.ControllerCommand.IsrProposal;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -35,7 +35,7 @@ final class IsrRules {
 
     static Decision<MetadataEvent, CommandReply> alter(
             MetadataImage image, AlterPartitions command) {
-        Optional<Refused> stale = BrokerRules.staleness(image, command.nodeId(), command.epoch());
+        Optional<Rejected> stale = BrokerRules.checkEpoch(image, command.nodeId(), command.epoch());
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }
@@ -45,11 +45,11 @@ final class IsrRules {
         var eligible = new EligibleReplicas(image);
         for (IsrProposal proposal : command.proposals()) {
             PartitionImage present = image.partition(proposal.topicId(), proposal.partition());
-            Rejected refusal = refusal(image, command.nodeId(), proposal, present);
+            Rejection rejection = rejection(image, command.nodeId(), proposal, present);
             boolean isSecond =
                     !decided.add(new PartitionKey(proposal.topicId(), proposal.partition()));
-            if (refusal == null && isSecond) {
-                refusal =
+            if (rejection == null && isSecond) {
+                rejection =
                         rejected(
                                 ErrorCode.INVALID_REQUEST,
                                 "partition %d of topic %s is listed twice",
@@ -57,8 +57,8 @@ final class IsrRules {
                                 proposal.topicId());
             }
             TopicImage topic = image.topic(proposal.topicId());
-            if (refusal != null || present == null || topic == null) {
-                outcomes.add(new IsrOutcome(refusal, present));
+            if (rejection != null || present == null || topic == null) {
+                outcomes.add(new IsrOutcome(rejection, present));
             } else {
                 outcomes.add(
                         new IsrOutcome(
@@ -83,7 +83,7 @@ final class IsrRules {
         if (isr.equals(present.isr())) {
             return present;
         }
-        PartitionImage changed = present.withIsr(isr, eligible.beside(topic, present, isr));
+        PartitionImage changed = present.withIsr(isr, eligible.forIsr(topic, present, isr));
         ChangeReason reason =
                 isr.size() < present.isr().size()
                         ? ChangeReason.ISR_SHRUNK
@@ -107,7 +107,7 @@ final class IsrRules {
         return completed;
     }
 
-    private static @Nullable Rejected refusal(
+    private static @Nullable Rejection rejection(
             MetadataImage image,
             int leaderId,
             IsrProposal proposal,
@@ -147,10 +147,10 @@ final class IsrRules {
                     proposal.partitionEpoch(),
                     present.partitionEpoch());
         }
-        return isrRefusal(image, leaderId, proposal, present);
+        return isrRejection(image, leaderId, proposal, present);
     }
 
-    private static @Nullable Rejected isrRefusal(
+    private static @Nullable Rejection isrRejection(
             MetadataImage image, int leaderId, IsrProposal proposal, PartitionImage present) {
         List<Integer> isr = proposal.newIsr().stream().map(IsrMember::nodeId).toList();
         boolean isSet = new HashSet<>(isr).size() == isr.size();
@@ -183,8 +183,8 @@ final class IsrRules {
         return null;
     }
 
-    private static Rejected rejected(ErrorCode reason, String message, Object... values) {
-        return new Rejected(reason, message.formatted(values));
+    private static Rejection rejected(ErrorCode reason, String message, Object... values) {
+        return new Rejection(reason, message.formatted(values));
     }
 
     private record PartitionKey(UUID topicId, int partition) {}

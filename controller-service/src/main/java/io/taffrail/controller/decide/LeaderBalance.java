@@ -29,8 +29,9 @@ public final class LeaderBalance {
 
     /**
      * The partitions that need a preferred election, at most {@link #ELECTIONS_MAX}.
+     *
      * @param tolerancePercent the percentage of a broker's preferred partitions that others may
-     * lead before elections are due, 0..100
+     *     lead before elections are due, 0..100
      */
     public static List<PartitionName> due(MetadataImage image, int tolerancePercent) {
         Map<Integer, Share> shares = new TreeMap<>();

@@ -1,6 +1,6 @@
 package io.taffrail.controller.decide;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
@@ -20,7 +20,7 @@ import java.util.Optional;
 final class NotificationRules {
     private NotificationRules() {}
 
-    static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
+    static Optional<Rejected> rejection(MetadataImage image, ControllerCommand command) {
         if (!(command instanceof AlterConfigs alter)
                 || alter.resource().type() != ConfigResource.Type.BROKER
                 || alter.edits().stream()
@@ -31,7 +31,7 @@ final class NotificationRules {
         }
         if (!alter.resource().equals(ConfigResource.ALL_BROKERS)) {
             return Optional.of(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.INVALID_CONFIG,
                             "%s cannot be set for one broker: set it cluster-wide",
                             AlertConfigs.LAG_MS));
@@ -40,7 +40,7 @@ final class NotificationRules {
         return level >= RulesLevels.NOTIFICATIONS
                 ? Optional.empty()
                 : Optional.of(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.UNSUPPORTED_VERSION,
                                 "%s requires %s level %d, but the cluster is at level %d: raise the level first",
                                 AlertConfigs.LAG_MS,
@@ -49,7 +49,7 @@ final class NotificationRules {
                                 level));
     }
 
-    static Optional<Refused> ofDowngrade(MetadataImage image, UpdateFeature update) {
+    static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {
         if (update.level() >= RulesLevels.NOTIFICATIONS) {
             return Optional.empty();
         }
@@ -61,7 +61,7 @@ final class NotificationRules {
                                 .findFirst()
                                 .map(webhook -> webhook + ", whose host has an underscore,");
         return unsupported.map(what ->
-                Refused.because(
+                Rejected.because(
                         ErrorCode.INVALID_UPDATE_VERSION,
                         "%s is not supported below %s %d: delete it first",
                         what,

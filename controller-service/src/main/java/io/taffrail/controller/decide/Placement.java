@@ -18,31 +18,31 @@ import java.util.function.Predicate;
  */
 final class Placement {
 
-    private final List<NodeImage> living;
+    private final List<NodeImage> active;
     private final List<NodeImage> lastChoice;
     private final int start;
 
     /**
      * @param brokers active and fenced brokers; fenced ones lead nothing and are chosen last
      * @param draining active brokers that must not lead; they are chosen last too, unless no other
-     * broker is active
+     *     broker is active
      * @param seed determines the first broker of the round
      */
     Placement(Collection<NodeImage> brokers, Set<Integer> draining, long seed) {
         boolean anyStays =
                 brokers.stream().anyMatch(n -> n.isActive() && !draining.contains(n.id()));
         Predicate<NodeImage> isUsed = n -> n.isActive() && !(anyStays && draining.contains(n.id()));
-        this.living = alternatingRacks(brokers.stream().filter(isUsed).toList());
+        this.active = alternatingRacks(brokers.stream().filter(isUsed).toList());
         this.lastChoice = alternatingRacks(brokers.stream().filter(isUsed.negate()).toList());
-        this.start = living.isEmpty() ? 0 : (int) Math.floorMod(seed, (long) living.size());
+        this.start = active.isEmpty() ? 0 : (int) Math.floorMod(seed, (long) active.size());
     }
 
-    int livingCount() {
-        return living.size();
+    int activeCount() {
+        return active.size();
     }
 
     int brokerCount() {
-        return living.size() + lastChoice.size();
+        return active.size() + lastChoice.size();
     }
 
     /**
@@ -58,13 +58,13 @@ final class Placement {
     }
 
     private List<Integer> replicas(int turn, int replicationFactor) {
-        int leaderAt = (start + turn) % living.size();
-        int lap = turn / living.size();
-        NodeImage leader = living.get(leaderAt);
+        int leaderAt = (start + turn) % active.size();
+        int lap = turn / active.size();
+        NodeImage leader = active.get(leaderAt);
         var candidates = new ArrayList<NodeImage>();
-        for (int i = 0; i < living.size() - 1; i++) {
-            int step = 1 + (lap + i) % (living.size() - 1);
-            candidates.add(living.get((leaderAt + step) % living.size()));
+        for (int i = 0; i < active.size() - 1; i++) {
+            int step = 1 + (lap + i) % (active.size() - 1);
+            candidates.add(active.get((leaderAt + step) % active.size()));
         }
         candidates.addAll(lastChoice);
         return chosen(leader, candidates, replicationFactor);

@@ -1,16 +1,16 @@
 package io.taffrail.controller.decide;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
-import io.taffrail.kernel.config.DeadLetterRights;
+import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -28,7 +28,7 @@ final class QueueRules {
 
     private QueueRules() {}
 
-    static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
+    static Optional<Rejected> rejection(MetadataImage image, ControllerCommand command) {
         boolean isOfQueues =
                 switch (command) {
                     case AlterConfigs alter ->
@@ -42,33 +42,35 @@ final class QueueRules {
                     default -> false;
                 };
         return isOfQueues
-                ? Optional.ofNullable(QueueStateTopic.unsupported(image)).map(Refused::new)
+                ? Optional.ofNullable(QueueStateTopic.unsupported(image)).map(Rejected::new)
                 : Optional.empty();
     }
 
     static List<ConfigChanged> withoutCreators(MetadataImage image) {
         return image.configuredResources().stream()
-                .filter(resource -> image.configs(resource).containsKey(DeadLetterRights.CREATOR))
-                .map(resource -> new ConfigChanged(resource, DeadLetterRights.CREATOR, null))
+                .filter(resource ->
+                        image.configs(resource).containsKey(DeadLetterPermissions.CREATOR))
+                .map(resource -> new ConfigChanged(resource, DeadLetterPermissions.CREATOR, null))
                 .toList();
     }
 
     /** Validates a group's new settings, and removes a creator that has no dead-letter topic. */
-    static Optional<Rejected> conclude(MetadataImage image, Map<String, String> settings) {
+    static Optional<Rejection> validateGroupSettings(
+            MetadataImage image, Map<String, String> settings) {
         String creator =
                 image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.DEAD_LETTER_CREATORS
-                        ? settings.remove(DeadLetterRights.CREATOR)
+                        ? settings.remove(DeadLetterPermissions.CREATOR)
                         : null;
-        Optional<Rejected> objection =
-                GroupConfigs.refusal(settings, EffectiveConfigs.ofCluster(image));
+        Optional<Rejection> rejection =
+                GroupConfigs.rejection(settings, EffectiveConfigs.ofCluster(image));
         if (creator != null && settings.containsKey(ShareConfigs.DEAD_LETTER_TOPIC)) {
-            settings.put(DeadLetterRights.CREATOR, creator);
+            settings.put(DeadLetterPermissions.CREATOR, creator);
         }
-        return objection;
+        return rejection;
     }
 
     /** Older nodes would reject every later change to a resource that has an unknown setting. */
-    static Optional<Refused> ofDowngrade(MetadataImage image, UpdateFeature update) {
+    static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {
         if (update.level() >= RulesLevels.QUEUES || QueueStateTopic.unsupported(image) != null) {
             return Optional.empty();
         }
@@ -78,7 +80,7 @@ final class QueueRules {
                         image.configs(resource).keySet().stream()
                                 .filter(ShareConfigs::contains)
                                 .map(name ->
-                                        Refused.because(
+                                        Rejected.because(
                                                 ErrorCode.INVALID_UPDATE_VERSION,
                                                 "%s of %s is not supported below %s %d: delete that setting first",
                                                 name,

@@ -2,7 +2,7 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
 import io.taffrail.controller.command.ControllerCommand.QuotaEdit;
 import io.taffrail.kernel.access.HostRange;
@@ -28,7 +28,7 @@ final class QuotaRules {
 
     static Decision<MetadataEvent, CommandReply> change(MetadataImage image, ChangeQuotas command) {
         QuotaEntity entity = command.entity();
-        Optional<Refused> unusable = objection(entity);
+        Optional<Rejected> unusable = rejection(entity);
         if (unusable.isPresent()) {
             return Decision.unchanged(unusable.get());
         }
@@ -37,14 +37,14 @@ final class QuotaRules {
         Set<String> seen = new HashSet<>();
         var events = new ArrayList<MetadataEvent>();
         for (QuotaEdit edit : command.edits()) {
-            Optional<Refused> objection =
+            Optional<Rejected> rejection =
                     seen.add(edit.key())
-                            ? objection(entity, edit)
-                            : refused(
+                            ? rejection(entity, edit)
+                            : rejected(
                                     "%s of %s is changed twice in one request: remove the duplicate",
                                     edit.key(), entity);
-            if (objection.isPresent()) {
-                return Decision.unchanged(objection.get());
+            if (rejection.isPresent()) {
+                return Decision.unchanged(rejection.get());
             }
             if (!Objects.equals(present.get(edit.key()), edit.value())) {
                 events.add(new QuotaChanged(entity, edit.key(), edit.value()));
@@ -53,31 +53,31 @@ final class QuotaRules {
         return new Decision<>(events, new Accepted());
     }
 
-    private static Optional<Refused> objection(QuotaEntity entity) {
+    private static Optional<Rejected> rejection(QuotaEntity entity) {
         boolean isOfClients = entity.user() != null || entity.clientId() != null;
         String ip = entity.ip();
         if (ip == null) {
             return isOfClients
                     ? Optional.empty()
-                    : refused(
+                    : rejected(
                             "a quota requires an entity: specify a user, a client id or an IP address");
         }
         if (isOfClients) {
-            return refused(
+            return rejected(
                     "an IP quota applies to all clients at that address: omit the user and the client id");
         }
         return ip.equals(QuotaEntity.DEFAULT) || HostRange.isAddress(ip)
                 ? Optional.empty()
-                : refused(
+                : rejected(
                         "'%s' is not an IP address or a resolvable host name: use an address such as 10.0.0.7",
                         ip);
     }
 
-    private static Optional<Refused> objection(QuotaEntity entity, QuotaEdit edit) {
+    private static Optional<Rejected> rejection(QuotaEntity entity, QuotaEdit edit) {
         QuotaKey key = QuotaKey.of(edit.key());
         boolean isOfAddress = entity.ip() != null;
         if (key == null || key.isOfAddresses() != isOfAddress) {
-            return refused(
+            return rejected(
                     "unknown quota '%s' for %s: use one of %s",
                     edit.key(),
                     entity,
@@ -92,14 +92,14 @@ final class QuotaRules {
         }
         boolean isPositive = value > 0 && value < Double.POSITIVE_INFINITY;
         if (!isPositive) {
-            return refused("%s is %s: it must be greater than 0", edit.key(), value);
+            return rejected("%s is %s: it must be greater than 0", edit.key(), value);
         }
-        return key.isWhole() && value != Math.rint(value)
-                ? refused("%s is %s: it must be an integer", edit.key(), value)
+        return key.isInteger() && value != Math.rint(value)
+                ? rejected("%s is %s: it must be an integer", edit.key(), value)
                 : Optional.empty();
     }
 
-    private static Optional<Refused> refused(String message, Object... values) {
-        return Optional.of(Refused.because(ErrorCode.INVALID_REQUEST, message, values));
+    private static Optional<Rejected> rejected(String message, Object... values) {
+        return Optional.of(Rejected.because(ErrorCode.INVALID_REQUEST, message, values));
     }
 }

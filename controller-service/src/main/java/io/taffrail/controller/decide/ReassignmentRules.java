@@ -6,8 +6,8 @@ import io.taffrail.controller.command.CommandReply.PartitionOutcomes;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.Reassignment;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -45,34 +45,34 @@ final class ReassignmentRules {
         var events = new ArrayList<MetadataEvent>();
         var outcomes = new ArrayList<PartitionOutcome>();
         Set<PartitionName> decided = new HashSet<>();
-        for (Reassignment wish : command.reassignments()) {
-            PartitionName name = wish.partition();
+        for (Reassignment reassignment : command.reassignments()) {
+            PartitionName name = reassignment.partition();
             TopicImage topic = image.topic(name.topic());
-            PartitionImage present = image.partition(name.topic(), name.partition());
+            PartitionImage current = image.partition(name.topic(), name.partition());
             Step step;
             if (!decided.add(name)) {
                 step =
-                        no(
+                        reject(
                                 ErrorCode.INVALID_REQUEST,
                                 "partition %s-%d is listed twice",
                                 name.topic(),
                                 name.partition());
-            } else if (topic == null || present == null) {
+            } else if (topic == null || current == null) {
                 step =
-                        no(
+                        reject(
                                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic %s has no partition %d, or does not exist",
                                 name.topic(),
                                 name.partition());
             } else {
-                step = rules.step(topic, present, wish.target(), command.mayResize());
+                step = rules.step(topic, current, reassignment.target(), command.mayResize());
                 if (step instanceof Changed changed) {
                     events.add(
                             new PartitionChanged(
                                     topic.id(), changed.partition(), changed.reason()));
                 }
             }
-            outcomes.add(new PartitionOutcome(name, step instanceof No no ? no.why() : null));
+            outcomes.add(new PartitionOutcome(name, step instanceof Invalid no ? no.why() : null));
         }
         return new Decision<>(events, new PartitionOutcomes(outcomes));
     }
@@ -87,15 +87,15 @@ final class ReassignmentRules {
     }
 
     /** Extends a decision of any rule with the completion of the reassignments that it finishes. */
-    static Decision<MetadataEvent, CommandReply> completing(
+    static Decision<MetadataEvent, CommandReply> withCompletions(
             MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
-        List<PartitionChanged> underWay =
+        List<PartitionChanged> inProgress =
                 decision.events().stream()
                         .filter(PartitionChanged.class::isInstance)
                         .map(PartitionChanged.class::cast)
                         .filter(event -> event.partition().isReassigning())
                         .toList();
-        if (underWay.isEmpty()) {
+        if (inProgress.isEmpty()) {
             return decision;
         }
         MetadataImage after = image;
@@ -104,7 +104,7 @@ final class ReassignmentRules {
         }
         var rules = new ReassignmentRules(after);
         var events = new LinkedHashSet<>(decision.events());
-        for (PartitionChanged event : underWay) {
+        for (PartitionChanged event : inProgress) {
             TopicImage topic = after.topic(event.topicId());
             PartitionImage now = after.partition(event.topicId(), event.partition().partition());
             PartitionImage completed =
@@ -120,43 +120,43 @@ final class ReassignmentRules {
 
     private sealed interface Step {}
 
-    private record No(Rejected why) implements Step {}
+    private record Invalid(Rejection why) implements Step {}
 
     private record Changed(PartitionImage partition, ChangeReason reason) implements Step {}
 
     /** The partition already has the requested assignment. */
-    private record Nothing() implements Step {}
+    private record Unchanged() implements Step {}
 
     private Step step(
             TopicImage topic,
-            PartitionImage present,
+            PartitionImage current,
             @Nullable List<Integer> target,
             boolean mayResize) {
         if (target == null) {
-            return present.isReassigning()
-                    ? cancel(topic.name(), present)
-                    : no(
+            return current.isReassigning()
+                    ? cancel(topic.name(), current)
+                    : reject(
                             ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
                             "partition %s-%d is not being reassigned",
                             topic.name(),
-                            present.partition());
+                            current.partition());
         }
-        Optional<Rejected> objection = ReplicaLists.objection(image, target);
-        if (objection.isPresent()) {
-            return new No(objection.get());
+        Optional<Rejection> rejection = ReplicaLists.rejection(image, target);
+        if (rejection.isPresent()) {
+            return new Invalid(rejection.get());
         }
-        List<Integer> origin = except(present.replicas(), present.addingReplicas());
+        List<Integer> origin = except(current.replicas(), current.addingReplicas());
         if (!mayResize && target.size() != origin.size()) {
-            return no(
+            return reject(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "partition %s-%d has %d replicas and would have %d: keep the same number, or allow the"
                             + " replication factor to change",
                     topic.name(),
-                    present.partition(),
+                    current.partition(),
                     origin.size(),
                     target.size());
         }
-        return begin(topic.name(), present, origin, target);
+        return begin(topic.name(), current, origin, target);
     }
 
     /**
@@ -164,94 +164,96 @@ final class ReassignmentRules {
      * added are removed immediately.
      */
     private Step begin(
-            String topic, PartitionImage present, List<Integer> origin, List<Integer> target) {
+            String topic, PartitionImage current, List<Integer> origin, List<Integer> target) {
         List<Integer> adding = except(target, origin);
         List<Integer> removing = except(origin, target);
         var replicas = new ArrayList<Integer>(target);
         replicas.addAll(removing);
         boolean isSame =
-                present.replicas().equals(replicas)
-                        && present.addingReplicas().equals(adding)
-                        && present.removingReplicas().equals(removing);
+                current.replicas().equals(replicas)
+                        && current.addingReplicas().equals(adding)
+                        && current.removingReplicas().equals(removing);
         boolean isOrderOnly = adding.isEmpty() && removing.isEmpty();
         ChangeReason reason =
                 isOrderOnly ? ChangeReason.REASSIGNMENT_COMPLETED : ChangeReason.REASSIGNMENT_BEGUN;
-        return isSame ? new Nothing() : on(topic, present, replicas, adding, removing, reason);
+        return isSame
+                ? new Unchanged()
+                : withReplicas(topic, current, replicas, adding, removing, reason);
     }
 
     /**
      * Restores the original replicas. As in Kafka, those that were also in the target keep the
      * target's order.
      */
-    private Step cancel(String topic, PartitionImage present) {
-        return on(
+    private Step cancel(String topic, PartitionImage current) {
+        return withReplicas(
                 topic,
-                present,
-                except(present.replicas(), present.addingReplicas()),
+                current,
+                except(current.replicas(), current.addingReplicas()),
                 List.of(),
                 List.of(),
                 ChangeReason.REASSIGNMENT_CANCELLED);
     }
 
-    private Step on(
+    private Step withReplicas(
             String topic,
-            PartitionImage present,
+            PartitionImage current,
             List<Integer> replicas,
             List<Integer> adding,
             List<Integer> removing,
             ChangeReason reason) {
-        PartitionImage changed = on(topic, present, replicas, adding, removing);
+        PartitionImage changed = withReplicas(topic, current, replicas, adding, removing);
         return changed != null
                 ? new Changed(changed, reason)
-                : no(
+                : reject(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "none of the replicas %s of partition %s-%d is alive and in sync (ISR %s): start one, or wait until it has caught up",
                         replicas,
                         topic,
-                        present.partition(),
-                        present.isr());
+                        current.partition(),
+                        current.isr());
     }
 
     /** Null if no in-sync replica would remain, or none that can lead. */
-    private @Nullable PartitionImage on(
+    private @Nullable PartitionImage withReplicas(
             String topic,
-            PartitionImage present,
+            PartitionImage current,
             List<Integer> replicas,
             List<Integer> adding,
             List<Integer> removing) {
-        List<Integer> isr = present.isr().stream().filter(replicas::contains).toList();
-        boolean isLedByOneThatGoes = present.hasLeader() && !replicas.contains(present.leader());
+        List<Integer> isr = current.isr().stream().filter(replicas::contains).toList();
+        boolean isLeaderRemoved = current.hasLeader() && !replicas.contains(current.leader());
         int leader =
-                isLedByOneThatGoes
+                isLeaderRemoved
                         ? replicas.stream()
                                 .filter(id -> isr.contains(id) && eligible.isActive(id))
                                 .findFirst()
                                 .orElse(PartitionImage.NO_LEADER)
-                        : present.leader();
-        boolean losesItsLeader = present.hasLeader() && leader == PartitionImage.NO_LEADER;
-        boolean losesItsRecords = isr.isEmpty() && !present.isr().isEmpty();
+                        : current.leader();
+        boolean losesItsLeader = current.hasLeader() && leader == PartitionImage.NO_LEADER;
+        boolean losesItsRecords = isr.isEmpty() && !current.isr().isEmpty();
         return losesItsLeader || losesItsRecords
                 ? null
-                : present.withReplicas(
+                : current.withReplicas(
                         replicas,
                         adding,
                         removing,
                         leader,
                         isr,
-                        eligible.among(topic, present, replicas, adding, isr));
+                        eligible.forReplicas(topic, current, replicas, adding, isr));
     }
 
     private @Nullable PartitionImage completed(String topic, PartitionImage partition) {
         List<Integer> target = partition.targetReplicas();
-        boolean isThrough = partition.isReassigning() && partition.isr().containsAll(target);
-        return isThrough ? on(topic, partition, target, List.of(), List.of()) : null;
+        boolean isComplete = partition.isReassigning() && partition.isr().containsAll(target);
+        return isComplete ? withReplicas(topic, partition, target, List.of(), List.of()) : null;
     }
 
     private static List<Integer> except(List<Integer> ids, List<Integer> others) {
         return ids.stream().filter(id -> !others.contains(id)).toList();
     }
 
-    private static Step no(ErrorCode reason, String message, Object... values) {
-        return new No(new Rejected(reason, message.formatted(values)));
+    private static Step reject(ErrorCode reason, String message, Object... values) {
+        return new Invalid(new Rejection(reason, message.formatted(values)));
     }
 }

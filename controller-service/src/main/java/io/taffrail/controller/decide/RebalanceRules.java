@@ -1,6 +1,6 @@
 package io.taffrail.controller.decide;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
@@ -12,8 +12,8 @@ import io.taffrail.kernel.balance.JoinedNode;
 import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -89,7 +89,7 @@ public final class RebalanceRules {
     }
 
     /** Whether a decommissioned broker is registering again with the same log directories. */
-    static boolean isOfDecommissioned(MetadataImage image, RegisterNode command) {
+    static boolean isDecommissionedBroker(MetadataImage image, RegisterNode command) {
         String directories =
                 image.configs(ConfigResource.broker(command.nodeId()))
                         .getOrDefault(RebalanceConfigs.DECOMMISSION, "");
@@ -99,7 +99,7 @@ public final class RebalanceRules {
     }
 
     /** A joining node must take no partitions or groups before its controller is a voter. */
-    public static Optional<Refused> ofUncommittedJoin(
+    public static Optional<Rejected> uncommittedJoinRejection(
             MetadataImage image, RegisterNode command, Predicate<JoinedNode> isVoter) {
         return JoinedNode.pending(image).stream()
                 .filter(node ->
@@ -112,7 +112,7 @@ public final class RebalanceRules {
                                                 || node.host().equals("[" + at.host() + "]")))
                 .filter(isVoter.negate())
                 .map(node ->
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.VOTER_NOT_FOUND,
                                 "node %d has not joined the quorum yet",
                                 node.brokerId()))
@@ -148,14 +148,15 @@ public final class RebalanceRules {
     }
 
     /** Without its entry, a decommissioned node would exit and remain a voter. */
-    static Optional<Rejected> lostMembers(Map<String, String> before, Map<String, String> after) {
+    static Optional<Rejection> memberRemovalRejection(
+            Map<String, String> before, Map<String, String> after) {
         String members = before.getOrDefault(RebalanceConfigs.MEMBERS, "");
         return members.isEmpty()
                         || (after.getOrDefault(RebalanceConfigs.MEMBERS, "") + ",")
                                 .startsWith(members + ",")
                 ? Optional.empty()
                 : Optional.of(
-                        new Rejected(
+                        new Rejection(
                                 ErrorCode.INVALID_CONFIG,
                                 "entries of %s cannot be changed or removed: to remove a node, run `taffrail broker decommission`"
                                         .formatted(RebalanceConfigs.MEMBERS)));
@@ -171,7 +172,7 @@ public final class RebalanceRules {
     }
 
     /** Removes the settings that lower levels reject. */
-    static List<MetadataEvent> withdrawn(MetadataImage image) {
+    static List<MetadataEvent> downgradeEvents(MetadataImage image) {
         var events = new ArrayList<MetadataEvent>();
         for (ConfigResource resource : image.configuredResources()) {
             for (String key : image.configs(resource).keySet()) {

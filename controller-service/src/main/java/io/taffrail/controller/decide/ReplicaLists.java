@@ -1,8 +1,8 @@
 package io.taffrail.controller.decide;
 
 import io.taffrail.kernel.config.RebalanceConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -16,28 +16,28 @@ final class ReplicaLists {
     private ReplicaLists() {}
 
     /** Why the brokers cannot be a partition's replicas, or empty if they can. */
-    static Optional<Rejected> objection(MetadataImage image, List<Integer> replicas) {
+    static Optional<Rejection> rejection(MetadataImage image, List<Integer> replicas) {
         if (replicas.isEmpty()) {
-            return bad("the replica list is empty: specify at least one broker");
+            return invalid("the replica list is empty: specify at least one broker");
         }
         if (new HashSet<>(replicas).size() < replicas.size()) {
-            return bad("replica list %s contains a broker twice", replicas);
+            return invalid("replica list %s contains a broker twice", replicas);
         }
         for (int id : replicas) {
             NodeImage node = image.node(id);
             if (node == null || node.role() != NodeRole.BROKER) {
-                return bad(
+                return invalid(
                         "replica list %s contains %d, which is not a registered broker",
                         replicas, id);
             }
             if (RebalanceConfigs.isDecommissioned(image, id)) {
-                return bad(
+                return invalid(
                         "replica list %s contains broker %d, which is being decommissioned: choose another",
                         replicas, id);
             }
         }
         return replicas.stream().noneMatch(id -> isActive(image, id))
-                ? bad("none of the replicas %s is alive: include a live broker", replicas)
+                ? invalid("none of the replicas %s is alive: include a live broker", replicas)
                 : Optional.empty();
     }
 
@@ -46,8 +46,8 @@ final class ReplicaLists {
         return node != null && node.isActive();
     }
 
-    private static Optional<Rejected> bad(String message, Object... values) {
+    private static Optional<Rejection> invalid(String message, Object... values) {
         return Optional.of(
-                new Rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message.formatted(values)));
+                new Rejection(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message.formatted(values)));
     }
 }

@@ -1,7 +1,7 @@
 package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.CommandReply.ReportsApplied;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.kernel.machine.Decision;
@@ -31,7 +31,7 @@ final class ReplicaReportRules {
 
     static Decision<MetadataEvent, CommandReply> apply(
             MetadataImage image, ReportReplicas command) {
-        Optional<Refused> stale = BrokerRules.staleness(image, command.nodeId(), command.epoch());
+        Optional<Rejected> stale = BrokerRules.checkEpoch(image, command.nodeId(), command.epoch());
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }

@@ -6,8 +6,8 @@ import io.taffrail.controller.command.CommandReply.PartitionOutcomes;
 import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.decide.ElectionRules.Elected;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -45,14 +45,15 @@ final class RequestedElections {
      */
     static Decision<MetadataEvent, CommandReply> elect(MetadataImage image, ElectLeaders command) {
         var elections = new RequestedElections(image, command.unclean());
-        List<PartitionName> asked = command.partitions();
-        boolean ofAll = asked == null;
-        Set<PartitionName> names = ofAll ? all(image) : new LinkedHashSet<>(asked);
+        List<PartitionName> requested = command.partitions();
+        boolean isForAll = requested == null;
+        Set<PartitionName> names = isForAll ? all(image) : new LinkedHashSet<>(requested);
         for (PartitionName name : names) {
-            Rejected refused = elections.refusalOrElected(name);
-            boolean isNeeded = refused == null || refused.reason() != ErrorCode.ELECTION_NOT_NEEDED;
-            if (isNeeded || !ofAll) {
-                elections.outcomes.add(new PartitionOutcome(name, refused));
+            Rejection rejected = elections.electOrReject(name);
+            boolean isNeeded =
+                    rejected == null || rejected.reason() != ErrorCode.ELECTION_NOT_NEEDED;
+            if (isNeeded || !isForAll) {
+                elections.outcomes.add(new PartitionOutcome(name, rejected));
             }
         }
         return new Decision<>(elections.events, new PartitionOutcomes(elections.outcomes));
@@ -69,7 +70,7 @@ final class RequestedElections {
                 && !DrainRules.isDraining(image, preferred);
     }
 
-    private @Nullable Rejected refusalOrElected(PartitionName name) {
+    private @Nullable Rejection electOrReject(PartitionName name) {
         TopicImage topic = image.topic(name.topic());
         PartitionImage partition = image.partition(name.topic(), name.partition());
         if (topic == null || partition == null) {
@@ -80,8 +81,9 @@ final class RequestedElections {
                     name.partition());
         }
         int preferred = partition.replicas().getFirst();
-        boolean isLedAsAsked = unclean ? partition.hasLeader() : partition.leader() == preferred;
-        if (isLedAsAsked) {
+        boolean hasRequestedLeader =
+                unclean ? partition.hasLeader() : partition.leader() == preferred;
+        if (hasRequestedLeader) {
             return rejected(
                     ErrorCode.ELECTION_NOT_NEEDED,
                     "partition %s-%d is already led by node %d",
@@ -91,7 +93,7 @@ final class RequestedElections {
         }
         Elected elected =
                 unclean
-                        ? ElectionRules.uncleanly(image, topic.name(), partition)
+                        ? ElectionRules.electUnclean(image, topic.name(), partition)
                         : preferred(partition);
         if (elected != null) {
             events.add(new PartitionChanged(topic.id(), elected.partition(), elected.reason()));
@@ -133,7 +135,7 @@ final class RequestedElections {
         return names;
     }
 
-    private static Rejected rejected(ErrorCode reason, String message, Object... values) {
-        return new Rejected(reason, message.formatted(values));
+    private static Rejection rejected(ErrorCode reason, String message, Object... values) {
+        return new Rejection(reason, message.formatted(values));
     }
 }

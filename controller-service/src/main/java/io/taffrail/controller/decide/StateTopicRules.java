@@ -1,6 +1,6 @@
 package io.taffrail.controller.decide;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
@@ -33,34 +33,34 @@ public final class StateTopicRules {
     private StateTopicRules() {}
 
     /** Why the command must not be logged. */
-    static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
+    static Optional<Rejected> rejection(MetadataImage image, ControllerCommand command) {
         return switch (command) {
             case DeleteTopic delete ->
                     Optional.ofNullable(image.topic(delete.topicId()))
-                            .flatMap(topic -> StateTopics.deletionObjection(topic.name()))
+                            .flatMap(topic -> StateTopics.deletionRejection(topic.name()))
                             .map(why ->
-                                    Refused.because(ErrorCode.INVALID_TOPIC_EXCEPTION, "%s", why));
+                                    Rejected.because(ErrorCode.INVALID_TOPIC_EXCEPTION, "%s", why));
             case CreatePartitions grow when StateTopics.contains(grow.topic()) ->
                     Optional.of(
-                            Refused.because(
+                            Rejected.because(
                                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                                     "internal topic %s cannot grow to %d partitions, because existing entries would no longer be found: reassign its partitions to spread the load",
                                     grow.topic(),
                                     grow.total()));
-            case CreateTopic create -> objection(create);
+            case CreateTopic create -> rejection(create);
             case AlterConfigs alter when alter.resource().type() == ConfigResource.Type.TOPIC ->
                     alter.edits().stream()
-                            .flatMap(edit -> objection(alter.resource().name(), edit).stream())
+                            .flatMap(edit -> rejection(alter.resource().name(), edit).stream())
                             .findFirst();
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Refused> objection(CreateTopic create) {
+    private static Optional<Rejected> rejection(CreateTopic create) {
         int partitions = Math.max(create.partitions(), create.assignment().size());
         if (create.name().equals(StateTopics.SCHEMAS) && partitions > 1) {
             return Optional.of(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.INVALID_PARTITIONS,
                             "internal topic %s cannot have %d partitions, because the registry reads only the first: create it with 1",
                             create.name(),
@@ -68,24 +68,24 @@ public final class StateTopicRules {
         }
         return create.configs().entrySet().stream()
                 .flatMap(each ->
-                        StateTopicConfigs.objection(create.name(), each.getKey(), each.getValue())
+                        StateTopicConfigs.rejection(create.name(), each.getKey(), each.getValue())
                                 .stream())
-                .map(Refused::new)
+                .map(Rejected::new)
                 .findFirst();
     }
 
-    private static Optional<Refused> objection(String topic, ConfigEdit edit) {
+    private static Optional<Rejected> rejection(String topic, ConfigEdit edit) {
         String value = edit.value();
         if (value == null || !StateTopics.contains(topic)) {
             return Optional.empty();
         }
         return switch (edit.operation()) {
-            case SET -> StateTopicConfigs.objection(topic, edit.key(), value).map(Refused::new);
+            case SET -> StateTopicConfigs.rejection(topic, edit.key(), value).map(Rejected::new);
             case DELETE -> Optional.empty();
             case APPEND, SUBTRACT ->
                     edit.key().equals(TopicConfigs.CLEANUP_POLICY)
                             ? Optional.of(
-                                    Refused.because(
+                                    Rejected.because(
                                             ErrorCode.INVALID_CONFIG,
                                             "'%s' cannot be added to or removed from cleanup.policy of internal topic %s: leave the policy unchanged",
                                             value,

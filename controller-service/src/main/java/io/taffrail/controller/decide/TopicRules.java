@@ -2,15 +2,15 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
-import io.taffrail.controller.command.CommandReply.TopicMade;
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -46,35 +46,36 @@ final class TopicRules {
 
     static Decision<MetadataEvent, CommandReply> create(
             MetadataImage image, CreateTopic command, long seed) {
-        Optional<Refused> refusal =
-                nameRefusal(image, command.name())
-                        .or(() -> TopicConfigs.refusal(command.configs()).map(Refused::new))
+        Optional<Rejected> rejection =
+                nameRejection(image, command.name())
+                        .or(() -> TopicConfigs.rejection(command.configs()).map(Rejected::new))
                         .or(() ->
-                                AgreedSettings.premature(image, command.configs())
-                                        .map(Refused::new));
-        if (refusal.isPresent()) {
-            return Decision.unchanged(refusal.get());
+                                LevelGatedSettings.checkLevel(image, command.configs())
+                                        .map(Rejected::new));
+        if (rejection.isPresent()) {
+            return Decision.unchanged(rejection.get());
         }
         Assigned assigned =
                 command.assignment().isEmpty()
-                        ? placed(image, command.partitions(), command.replicationFactor(), seed)
-                        : given(image, command.assignment());
+                        ? automaticAssignment(
+                                image, command.partitions(), command.replicationFactor(), seed)
+                        : manualAssignment(image, command.assignment());
         return switch (assigned) {
-            case Bad bad -> Decision.unchanged(new Refused(bad.why()));
-            case Good good -> created(image, command, seed, good.partitions(image, 0));
+            case Invalid invalid -> Decision.unchanged(new Rejected(invalid.why()));
+            case Valid valid -> created(image, command, seed, valid.partitions(image, 0));
         };
     }
 
     static Decision<MetadataEvent, CommandReply> delete(MetadataImage image, DeleteTopic command) {
         TopicImage topic = image.topic(command.topicId());
         if (topic == null) {
-            return refuse(
+            return reject(
                     ErrorCode.UNKNOWN_TOPIC_ID,
                     "topic %s does not exist: it may already have been deleted",
                     command.topicId());
         }
-        if (isKept(image, topic)) {
-            return refuse(
+        if (isCoordinatorTopic(image, topic)) {
+            return reject(
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "topic %s stores coordinator state and cannot be deleted: delete the groups instead",
                     topic.name());
@@ -86,13 +87,13 @@ final class TopicRules {
             MetadataImage image, CreatePartitions command, long seed) {
         TopicImage topic = image.topic(command.topic());
         if (topic == null) {
-            return refuse(
+            return reject(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic %s does not exist",
                     command.topic());
         }
-        if (isKept(image, topic)) {
-            return refuse(
+        if (isCoordinatorTopic(image, topic)) {
+            return reject(
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "topic %s stores coordinator state, which is mapped to partitions by their number: the"
                             + " partition count cannot be changed",
@@ -101,7 +102,7 @@ final class TopicRules {
         int present = topic.partitions().size();
         int added = command.total() - present;
         if (added <= 0) {
-            return refuse(
+            return reject(
                     ErrorCode.INVALID_PARTITIONS,
                     "topic %s has %d partitions, and %d is not an increase: partitions can only be added",
                     topic.name(),
@@ -113,7 +114,7 @@ final class TopicRules {
         }
         boolean isAssigned = !command.assignment().isEmpty();
         if (isAssigned && command.assignment().size() != added) {
-            return refuse(
+            return reject(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "%d partitions are being added to topic %s, but the assignment covers %d",
                     added,
@@ -123,21 +124,21 @@ final class TopicRules {
         int replicationFactor = topic.partitions().getFirst().targetReplicas().size();
         Assigned assigned =
                 isAssigned
-                        ? given(image, command.assignment())
-                        : placed(image, added, replicationFactor, seed);
+                        ? manualAssignment(image, command.assignment())
+                        : automaticAssignment(image, added, replicationFactor, seed);
         return switch (assigned) {
-            case Bad bad -> Decision.unchanged(new Refused(bad.why()));
-            case Good good ->
+            case Invalid invalid -> Decision.unchanged(new Rejected(invalid.why()));
+            case Valid valid ->
                     new Decision<>(
                             List.of(
                                     new PartitionsAdded(
-                                            topic.id(), good.partitions(image, present))),
+                                            topic.id(), valid.partitions(image, present))),
                             new Accepted());
         };
     }
 
     /** Whether coordinators depend on the topic and on its partition count. */
-    private static boolean isKept(MetadataImage image, TopicImage topic) {
+    private static boolean isCoordinatorTopic(MetadataImage image, TopicImage topic) {
         return CoordinatedTopics.contains(topic.name(), image.featureLevel(FeatureRules.RULES));
     }
 
@@ -155,36 +156,36 @@ final class TopicRules {
         command.configs().forEach((key, v) -> events.add(new ConfigChanged(resource, key, v)));
         return new Decision<>(
                 events,
-                new TopicMade(
+                new CreatedTopic(
                         topic.id(), partitions.size(), partitions.getFirst().replicas().size()));
     }
 
     private static boolean isInternal(MetadataImage image, String name) {
-        boolean isCanarys =
+        boolean isCanaryTopic =
                 name.equals(CanaryTopic.NAME)
                         && image.featureLevel(FeatureRules.RULES)
                                 >= CanaryTopic.INTERNAL_FROM_LEVEL;
-        boolean isOfKeys =
+        boolean isIdempotencyTopic =
                 name.equals(IdempotencyTopic.NAME)
                         && image.featureLevel(FeatureRules.RULES) >= RulesLevels.TRANSACTIONS;
-        return isCanarys || isOfKeys || INTERNAL.contains(name);
+        return isCanaryTopic || isIdempotencyTopic || INTERNAL.contains(name);
     }
 
-    private static Optional<Refused> nameRefusal(MetadataImage image, String name) {
-        Optional<String> objection = TopicNames.objection(name);
-        if (objection.isPresent()) {
-            return objection.map(
-                    text -> new Refused(new Rejected(ErrorCode.INVALID_TOPIC_EXCEPTION, text)));
+    private static Optional<Rejected> nameRejection(MetadataImage image, String name) {
+        Optional<String> rejection = TopicNames.violation(name);
+        if (rejection.isPresent()) {
+            return rejection.map(
+                    text -> new Rejected(new Rejection(ErrorCode.INVALID_TOPIC_EXCEPTION, text)));
         }
         if (image.topic(name) != null) {
             return Optional.of(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.TOPIC_ALREADY_EXISTS, "topic %s already exists", name));
         }
         String colliding = image.collidingTopic(name);
         if (colliding != null) {
             return Optional.of(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.INVALID_TOPIC_EXCEPTION,
                             "topic name '%s' collides with topic '%s': metric names do not distinguish '.' from '_', so"
                                     + " choose another name",
@@ -197,9 +198,9 @@ final class TopicRules {
     /** The replica assignment of the new partitions, or the reason for its rejection. */
     private sealed interface Assigned {}
 
-    private record Bad(Rejected why) implements Assigned {}
+    private record Invalid(Rejection why) implements Assigned {}
 
-    private record Good(List<List<Integer>> replicas) implements Assigned {
+    private record Valid(List<List<Integer>> replicas) implements Assigned {
 
         /**
          * Creates the partitions, numbered from {@code firstPartition}. Only live brokers are in
@@ -220,19 +221,19 @@ final class TopicRules {
         }
     }
 
-    private static Assigned placed(
+    private static Assigned automaticAssignment(
             MetadataImage image, int partitions, int replicationFactor, long seed) {
         if (partitions < 1) {
-            return bad(
+            return invalid(
                     ErrorCode.INVALID_PARTITIONS,
                     "the number of partitions is %d, but must be at least 1",
                     partitions);
         }
         if (partitions > PARTITIONS_MAX) {
-            return new Bad(tooMany(partitions));
+            return new Invalid(tooMany(partitions));
         }
         if (replicationFactor < 1) {
-            return bad(
+            return invalid(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "the replication factor is %d, but must be at least 1",
                     replicationFactor);
@@ -243,60 +244,60 @@ final class TopicRules {
                         .filter(node -> !RebalanceConfigs.isDecommissioned(image, node.id()))
                         .toList();
         var placement = new Placement(brokers, DrainRules.draining(image), seed);
-        if (placement.livingCount() == 0) {
-            return bad(
+        if (placement.activeCount() == 0) {
+            return invalid(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "replication factor %d, but no broker is alive: start one",
                     replicationFactor);
         }
         if (placement.brokerCount() < replicationFactor) {
-            return bad(
+            return invalid(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "replication factor %d exceeds the number of brokers, %d: reduce it, or start more brokers",
                     replicationFactor,
                     placement.brokerCount());
         }
-        return new Good(placement.place(partitions, replicationFactor));
+        return new Valid(placement.place(partitions, replicationFactor));
     }
 
-    private static Assigned given(MetadataImage image, List<List<Integer>> assignment) {
+    private static Assigned manualAssignment(MetadataImage image, List<List<Integer>> assignment) {
         if (assignment.size() > PARTITIONS_MAX) {
-            return new Bad(tooMany(assignment.size()));
+            return new Invalid(tooMany(assignment.size()));
         }
         int replicationFactor = assignment.getFirst().size();
         for (List<Integer> replicas : assignment) {
             if (replicas.isEmpty() || replicas.size() != replicationFactor) {
-                return bad(
+                return invalid(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "partitions have %d and %d replicas: all must have the same number, at least one",
                         replicationFactor,
                         replicas.size());
             }
-            Optional<Rejected> objection = ReplicaLists.objection(image, replicas);
-            if (objection.isPresent()) {
-                return new Bad(objection.get());
+            Optional<Rejection> rejection = ReplicaLists.rejection(image, replicas);
+            if (rejection.isPresent()) {
+                return new Invalid(rejection.get());
             }
         }
-        return new Good(assignment);
+        return new Valid(assignment);
     }
 
     private static Decision<MetadataEvent, CommandReply> tooManyPartitions(int partitions) {
-        return Decision.unchanged(new Refused(tooMany(partitions)));
+        return Decision.unchanged(new Rejected(tooMany(partitions)));
     }
 
-    private static Rejected tooMany(int partitions) {
-        return new Rejected(
+    private static Rejection tooMany(int partitions) {
+        return new Rejection(
                 ErrorCode.INVALID_PARTITIONS,
                 "%d partitions exceed the limit of %d per topic: use fewer, or use several topics"
                         .formatted(partitions, PARTITIONS_MAX));
     }
 
-    private static Assigned bad(ErrorCode reason, String message, Object... values) {
-        return new Bad(new Rejected(reason, message.formatted(values)));
+    private static Assigned invalid(ErrorCode reason, String message, Object... values) {
+        return new Invalid(new Rejection(reason, message.formatted(values)));
     }
 
-    private static Decision<MetadataEvent, CommandReply> refuse(
+    private static Decision<MetadataEvent, CommandReply> reject(
             ErrorCode reason, String message, Object... values) {
-        return Decision.unchanged(Refused.because(reason, message, values));
+        return Decision.unchanged(Rejected.because(reason, message, values));
     }
 }

@@ -2,7 +2,7 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
@@ -43,13 +43,13 @@ final class UserRules {
     private UserRules() {}
 
     /** Why the command must not be logged. Earlier releases accept it, and their users remain. */
-    static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
+    static Optional<Rejected> rejection(MetadataImage image, ControllerCommand command) {
         return switch (command) {
             case ChangePassword change
                     when !canAuthenticate(change.user())
                             && image.access().credentials(change.user()).isEmpty() ->
                     Optional.of(
-                            Refused.because(
+                            Rejected.because(
                                     ErrorCode.UNACCEPTABLE_CREDENTIAL,
                                     "user '%s' could not authenticate with every client: use printable ASCII characters other than ':'",
                                     change.user()));
@@ -65,14 +65,14 @@ final class UserRules {
         return user.chars().allMatch(c -> c >= ' ' && c <= '~' && c != ':');
     }
 
-    private static Optional<Refused> tooMany(MetadataImage image, ApiKey key) {
+    private static Optional<Rejected> tooMany(MetadataImage image, ApiKey key) {
         return image.access().apiKeys().values().stream()
                                 .filter(each -> each.user().equals(key.user()))
                                 .count()
                         < KEYS_MAX
                 ? Optional.empty()
                 : Optional.of(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.POLICY_VIOLATION,
                                 "user %s has reached the limit of %d API keys: revoke some, or use browser tokens",
                                 key.user(),
@@ -83,7 +83,7 @@ final class UserRules {
             MetadataImage image, ChangePassword command) {
         String user = command.user();
         if (user.isEmpty()) {
-            return refuse(ErrorCode.UNACCEPTABLE_CREDENTIAL, "the user name must not be empty");
+            return reject(ErrorCode.UNACCEPTABLE_CREDENTIAL, "the user name must not be empty");
         }
         Map<String, ScramCredential> present = image.access().credentials(user);
         Set<String> seen = new HashSet<>();
@@ -92,24 +92,24 @@ final class UserRules {
             String mechanism = edit.mechanism();
             ScramCredential credential = edit.credential();
             if (!MECHANISMS.contains(mechanism)) {
-                return refuse(
+                return reject(
                         ErrorCode.UNSUPPORTED_SASL_MECHANISM,
                         "passwords can be stored for %s, not for '%s'",
                         MECHANISMS.stream().sorted().toList(),
                         mechanism);
             }
             if (!seen.add(mechanism)) {
-                return refuse(
+                return reject(
                         ErrorCode.DUPLICATE_RESOURCE,
                         "the password of %s for %s is changed twice in one request: remove the duplicate",
                         user,
                         mechanism);
             }
             if (credential == null && !present.containsKey(mechanism)) {
-                return refuse(ErrorCode.RESOURCE_NOT_FOUND, "user %s has no %s", user, mechanism);
+                return reject(ErrorCode.RESOURCE_NOT_FOUND, "user %s has no %s", user, mechanism);
             }
-            if (credential != null && !hasGoodIterations(credential)) {
-                return refuse(
+            if (credential != null && !hasValidIterations(credential)) {
+                return reject(
                         ErrorCode.UNACCEPTABLE_CREDENTIAL,
                         "%d iterations for %s are outside the range %d to %d",
                         credential.iterations(),
@@ -122,7 +122,7 @@ final class UserRules {
         return new Decision<>(events, new Accepted());
     }
 
-    private static boolean hasGoodIterations(ScramCredential credential) {
+    private static boolean hasValidIterations(ScramCredential credential) {
         return credential.iterations() >= ITERATIONS_MIN
                 && credential.iterations() <= ITERATIONS_MAX;
     }
@@ -134,22 +134,22 @@ final class UserRules {
         if (key == null) {
             return isPresent
                     ? changed(new ApiKeyChanged(command.id(), null))
-                    : refuse(
+                    : reject(
                             ErrorCode.RESOURCE_NOT_FOUND,
                             "API key %s does not exist",
                             command.id());
         }
         if (isPresent) {
-            return refuse(
+            return reject(
                     ErrorCode.DUPLICATE_RESOURCE,
                     "API key %s already exists: create another",
                     command.id());
         }
         if (command.id().isEmpty() || key.user().isEmpty()) {
-            return refuse(ErrorCode.INVALID_REQUEST, "an API key requires an id and a user");
+            return reject(ErrorCode.INVALID_REQUEST, "an API key requires an id and a user");
         }
         if (key.expiresMs() <= nowMs) {
-            return refuse(
+            return reject(
                     ErrorCode.INVALID_REQUEST,
                     "the expiry time of the API key for %s is in the past: choose a later time",
                     key.user());
@@ -172,8 +172,8 @@ final class UserRules {
         return new Decision<>(List.of(event), new Accepted());
     }
 
-    private static Decision<MetadataEvent, CommandReply> refuse(
+    private static Decision<MetadataEvent, CommandReply> reject(
             ErrorCode reason, String message, Object... values) {
-        return Decision.unchanged(Refused.because(reason, message, values));
+        return Decision.unchanged(Rejected.because(reason, message, values));
     }
 }

@@ -2,7 +2,7 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Webhook;
@@ -28,14 +28,14 @@ final class WebhookRules {
         }
         if (!Objects.equals(current == null ? null : current.revision(), command.replaces())) {
             return Decision.unchanged(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.ILLEGAL_GENERATION,
                             "another request has just changed %s: check it, and retry",
                             command.id()));
         }
         if (current == null && access.webhooks().size() >= Webhook.COUNT_MAX) {
             return Decision.unchanged(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.POLICY_VIOLATION,
                             "the cluster has reached its limit of %d webhooks: delete one first",
                             Webhook.COUNT_MAX));

@@ -1,6 +1,6 @@
 package io.taffrail.controller.liveness;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
@@ -31,12 +31,13 @@ public final class Heartbeats {
     /**
      * Until then, a node may have closed its connection because this controller did not respond.
      */
-    private long excusedUntilMs = Long.MIN_VALUE;
+    private long graceUntilMs = Long.MIN_VALUE;
 
-    private record Session(long epoch, long heardMs, @Nullable Object connection) {}
+    private record Session(long epoch, long lastHeartbeatMs, @Nullable Object connection) {}
 
     /**
      * The state that a node reports.
+     *
      * @param appliedIndex the last metadata log index that it has applied
      */
     public record Heartbeat(
@@ -61,20 +62,21 @@ public final class Heartbeats {
 
     /** Extends all sessions by the time for which this controller was paused. */
     public void resumed(long pauseMs, long nowMs) {
-        excusedUntilMs = nowMs + Math.min(pauseMs, sessionTimeoutMs);
+        graceUntilMs = nowMs + Math.min(pauseMs, sessionTimeoutMs);
         sessions.replaceAll((_, each) ->
                 new Session(
                         each.epoch(),
-                        Math.min(nowMs, each.heardMs() + pauseMs),
+                        Math.min(nowMs, each.lastHeartbeatMs() + pauseMs),
                         each.connection()));
     }
 
     /**
      * Records a heartbeat.
+     *
      * @param connection identifies the connection
      * @return whether it is the first heartbeat on this connection
      */
-    public boolean heard(int nodeId, long epoch, Object connection, long nowMs) {
+    public boolean onHeartbeat(int nodeId, long epoch, Object connection, long nowMs) {
         Session before = sessions.put(nodeId, new Session(epoch, nowMs, connection));
         return before == null || !connection.equals(before.connection());
     }
@@ -82,9 +84,10 @@ public final class Heartbeats {
     /**
      * Rejects a broker that has the same id and directory ids as another process, as with a cloned
      * volume. The decision rules cannot check this, because the log does not record connections.
+     *
      * @param previousEpoch the epoch of the process's previous registration, or -1
      */
-    public Optional<Refused> objection(
+    public Optional<Rejected> rejection(
             MetadataImage image, RegisterNode command, long previousEpoch, long nowMs) {
         NodeImage present = image.node(command.nodeId());
         if (present == null
@@ -94,7 +97,7 @@ public final class Heartbeats {
         }
         if (previousEpoch >= 0 && present.epoch() > previousEpoch) {
             return Optional.of(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.STALE_BROKER_EPOCH,
                             "another process has replaced broker %d",
                             present.id()));
@@ -104,10 +107,10 @@ public final class Heartbeats {
                 session != null
                         && session.connection() != null
                         && session.epoch() == present.epoch()
-                        && nowMs - session.heardMs() < sessionTimeoutMs;
+                        && nowMs - session.lastHeartbeatMs() < sessionTimeoutMs;
         return isConnected
                 ? Optional.of(
-                        Refused.because(
+                        Rejected.because(
                                 ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                                 "broker %d is already running at %s",
                                 present.id(),
@@ -116,7 +119,7 @@ public final class Heartbeats {
     }
 
     /** The command that the heartbeat calls for, if any. */
-    public static Optional<ControllerCommand> wish(MetadataImage image, Heartbeat heartbeat) {
+    public static Optional<ControllerCommand> commandFor(MetadataImage image, Heartbeat heartbeat) {
         NodeImage node = image.node(heartbeat.nodeId());
         if (node == null || node.epoch() != heartbeat.epoch()) {
             return Optional.empty();
@@ -143,8 +146,8 @@ public final class Heartbeats {
         if (session == null || !connection.equals(session.connection())) {
             return Optional.empty();
         }
-        if (nowMs < excusedUntilMs) {
-            sessions.put(nodeId, new Session(session.epoch(), session.heardMs(), null));
+        if (nowMs < graceUntilMs) {
+            sessions.put(nodeId, new Session(session.epoch(), session.lastHeartbeatMs(), null));
             return Optional.empty();
         }
         sessions.remove(nodeId);
@@ -152,15 +155,15 @@ public final class Heartbeats {
     }
 
     /** The commands that fence the nodes whose session has expired. */
-    public List<ControllerCommand> overdue(MetadataImage image, long nowMs) {
+    public List<ControllerCommand> expired(MetadataImage image, long nowMs) {
         var commands = new ArrayList<ControllerCommand>();
         for (NodeImage node : image.nodes()) {
             Session session = sessions.get(node.id());
-            boolean isHeardFrom =
+            boolean hasLiveSession =
                     session != null
                             && session.epoch() == node.epoch()
-                            && nowMs - session.heardMs() < sessionTimeoutMs;
-            if (!isHeardFrom) {
+                            && nowMs - session.lastHeartbeatMs() < sessionTimeoutMs;
+            if (!hasLiveSession) {
                 fence(node).ifPresent(commands::add);
             }
         }

@@ -1,7 +1,7 @@
 package io.taffrail.controller.liveness;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.liveness.Heartbeats.Heartbeat;
@@ -51,31 +51,33 @@ public final class NodeWatch implements MetadataLog.Listener {
 
     /**
      * Queues a heartbeat.
+     *
      * @param connection identifies the connection
      * @param onFirst called if the connection is new for the node; the caller must then report its
-     * close to {@link #closed}
+     *     close to {@link #closed}
      * @param onDone called on any thread when the change that the heartbeat requested is decided or
-     * has failed
+     *     has failed
      * @return false if the loop is overloaded and the heartbeat was dropped
      */
-    public boolean heard(
+    public boolean onHeartbeat(
             Heartbeat heartbeat, Object connection, Runnable onFirst, Runnable onDone) {
         return loop.offer(() -> {
-            if (heartbeats.heard(heartbeat.nodeId(), heartbeat.epoch(), connection, nowMs())) {
+            if (heartbeats.onHeartbeat(
+                    heartbeat.nodeId(), heartbeat.epoch(), connection, nowMs())) {
                 onFirst.run();
             }
-            Heartbeats.wish(log.image(), heartbeat)
+            Heartbeats.commandFor(log.image(), heartbeat)
                     .ifPresentOrElse(command -> propose(command, _ -> onDone.run()), onDone);
         });
     }
 
-    /** As {@link Heartbeats#objection}; completes on the loop. */
-    public CompletableFuture<Optional<Refused>> objection(
+    /** As {@link Heartbeats#rejection}; completes on the loop. */
+    public CompletableFuture<Optional<Rejected>> rejection(
             RegisterNode command, long previousEpoch) {
         return CompletableFuture.supplyAsync(
                 () ->
                         log.isLeader()
-                                ? heartbeats.objection(log.image(), command, previousEpoch, nowMs())
+                                ? heartbeats.rejection(log.image(), command, previousEpoch, nowMs())
                                 : Optional.empty(),
                 loop::execute);
     }
@@ -124,7 +126,7 @@ public final class NodeWatch implements MetadataLog.Listener {
                 checkMs,
                 () -> {
                     if (ofTerm == term) {
-                        heartbeats.overdue(log.image(), checkForPause()).forEach(this::fence);
+                        heartbeats.expired(log.image(), checkForPause()).forEach(this::fence);
                         absentGateways.expired(log.image(), nowMs()).forEach(this::fence);
                         checkLater(ofTerm);
                     }

@@ -1,6 +1,6 @@
 package io.taffrail.controller.projection;
 
-import io.taffrail.controller.projection.History.Told;
+import io.taffrail.controller.projection.MetadataHistory.Description;
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
@@ -34,7 +34,7 @@ final class AccessHistory {
      * Omits anything that would help to guess a password or key. Null for internal bookkeeping
      * events.
      */
-    static @Nullable Told told(AccessEvent event, MetadataImage image) {
+    static @Nullable Description describe(AccessEvent event, MetadataImage image) {
         return switch (event) {
             case AclAdded e -> acl("ACL_ADDED", e.acl(), null, facts(e.acl()));
             case AclRemoved e -> acl("ACL_REMOVED", e.acl(), facts(e.acl()), null);
@@ -56,7 +56,7 @@ final class AccessHistory {
             case WebhookChanged e ->
                     webhook(e.id(), image.access().webhooks().get(e.id()), e.webhook());
             case Audited(Audit audit) ->
-                    new Told(
+                    new Description(
                             audit.kind(),
                             audit.resourceType(),
                             audit.resourceName(),
@@ -81,7 +81,8 @@ final class AccessHistory {
         };
     }
 
-    private static Told webhook(Webhook.Id id, @Nullable Webhook before, @Nullable Webhook after) {
+    private static Description webhook(
+            Webhook.Id id, @Nullable Webhook before, @Nullable Webhook after) {
         String kind;
         if (before == null || after == null) {
             kind = after == null ? "WEBHOOK_DELETED" : "WEBHOOK_CREATED";
@@ -91,7 +92,7 @@ final class AccessHistory {
                             ? "WEBHOOK_CHANGED"
                             : "WEBHOOK_SECRET_ROTATED";
         }
-        return new Told(
+        return new Description(
                 kind, "GROUP", id.group(), id.topic(), null, null, facts(before), facts(after));
     }
 
@@ -108,19 +109,20 @@ final class AccessHistory {
                                 webhook.concurrency()));
     }
 
-    private static Told user(
+    private static Description user(
             String kind,
             String name,
             @Nullable Map<String, ?> before,
             @Nullable Map<String, ?> after) {
-        return new Told(kind, "USER", name, null, null, null, before, after);
+        return new Description(kind, "USER", name, null, null, null, before, after);
     }
 
-    private static Told acl(
+    private static Description acl(
             String kind, Acl acl, @Nullable Map<String, ?> before, @Nullable Map<String, ?> after) {
         boolean isTopic = acl.resource().kind() == ResourceKind.TOPIC;
         String topic = isTopic && !acl.resource().isPrefix() ? acl.resource().name() : null;
-        return new Told(kind, "ACL", acl.principal().toString(), topic, null, null, before, after);
+        return new Description(
+                kind, "ACL", acl.principal().toString(), topic, null, null, before, after);
     }
 
     private static Map<String, ?> facts(Acl acl) {
@@ -143,7 +145,7 @@ final class AccessHistory {
         return value == null ? null : Map.of(name, value);
     }
 
-    private static @Nullable Told account(String user, Account before, Account after) {
+    private static @Nullable Description account(String user, Account before, Account after) {
         if (after.deletedMs() > before.deletedMs()) {
             return user(
                     "USER_DELETED", user, Map.of("groups", new TreeSet<>(before.groups())), null);

@@ -4,10 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A history event: who changed what and when, with the state before and after.
+ *
  * @param id combines the log index and the event's position in its entry, and increases over time
  * @param topic the affected topic, or null
  * @param nodeId the affected node, or null; for a leader change, the new leader, or the previous
- * one if there is none
+ *     one if there is none
  * @param beforeJson null if the resource did not exist before
  * @param afterJson null if the resource no longer exists
  */

@@ -77,7 +77,7 @@ public final class ProjectionDatabase {
             if (file == null) {
                 throw failure;
             }
-            Path aside = putAside(file);
+            Path aside = moveAside(file);
             LOG.warn(
                     "the projection database {} is damaged and was moved to {}; rebuilding it from the metadata"
                             + " log: {}",
@@ -157,7 +157,7 @@ public final class ProjectionDatabase {
         return null;
     }
 
-    private static Path putAside(Path file) {
+    private static Path moveAside(Path file) {
         Path aside = file.resolveSibling(file.getFileName() + ".damaged");
         try {
             return Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);

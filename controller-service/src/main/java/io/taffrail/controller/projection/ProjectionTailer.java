@@ -31,9 +31,9 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
      * When thousands of partitions change leaders, updating the brokers is more urgent than
      * updating the query database. State that changes twice during the pause is written once.
      */
-    private static final int REST_FACTOR = 4;
+    private static final int THROTTLE_FACTOR = 4;
 
-    private static final long REST_NS_MAX = 3_000_000_000L;
+    private static final long THROTTLE_NS_MAX = 3_000_000_000L;
 
     private final ProjectionWriter writer;
     private final Clock clock;
@@ -43,7 +43,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     // Guarded by the lock.
-    private final ArrayDeque<Change> queue = new ArrayDeque<>();
+    private final ArrayDeque<ProjectionUpdate> queue = new ArrayDeque<>();
     private int queuedEvents;
     private boolean closed;
     private boolean busy;
@@ -63,13 +63,13 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
     @Override
     public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
         if (!entry.events().isEmpty()) {
-            offer(new Change.Applied(entry, before, after));
+            offer(new ProjectionUpdate.Applied(entry, before, after));
         }
     }
 
     @Override
     public void onSnapshot(MetadataImage image) {
-        offer(new Change.Replaced(image));
+        offer(new ProjectionUpdate.Replaced(image));
     }
 
     @Override
@@ -113,10 +113,10 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
         }
     }
 
-    private void offer(Change change) {
+    private void offer(ProjectionUpdate change) {
         lock.lock();
         try {
-            Change queued = change;
+            ProjectionUpdate queued = change;
             if (queuedEvents + change.weight() > queuedEventsMax && !queue.isEmpty()) {
                 LOG.warn(
                         "the projection is more than {} events behind: skipping to index {}",
@@ -124,7 +124,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
                         change.after().appliedIndex());
                 queue.clear();
                 queuedEvents = 0;
-                queued = new Change.Replaced(change.after());
+                queued = new ProjectionUpdate.Replaced(change.after());
             }
             queue.addLast(queued);
             queuedEvents += queued.weight();
@@ -135,18 +135,18 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
     }
 
     private void run() {
-        List<Change> batch = take();
+        List<ProjectionUpdate> batch = take();
         while (batch != null) {
             long startedNs = clock.nanoTime();
             write(batch);
-            rest(Math.min(REST_NS_MAX, REST_FACTOR * (clock.nanoTime() - startedNs)));
+            throttle(Math.min(THROTTLE_NS_MAX, THROTTLE_FACTOR * (clock.nanoTime() - startedNs)));
             batch = take();
         }
     }
 
     /** Ends early if a caller is waiting for the queued changes. */
-    private void rest(long restNs) {
-        long leftNs = restNs;
+    private void throttle(long throttleNs) {
+        long leftNs = throttleNs;
         lock.lock();
         try {
             while (leftNs > 0 && !closed && waiting == 0) {
@@ -163,7 +163,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
      * Retries a failed write until it succeeds. This is safe because the log does not wait for the
      * projection, and the queue has a size limit.
      */
-    private void write(List<Change> batch) {
+    private void write(List<ProjectionUpdate> batch) {
         boolean written = false;
         boolean hasFailed = false;
         while (!written && !isClosed()) {
@@ -194,7 +194,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
         }
     }
 
-    private @Nullable List<Change> take() {
+    private @Nullable List<ProjectionUpdate> take() {
         lock.lock();
         try {
             while (queue.isEmpty() && !closed) {
@@ -203,12 +203,12 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
             if (closed) {
                 return null;
             }
-            var batch = new ArrayList<Change>();
+            var batch = new ArrayList<ProjectionUpdate>();
             int weight = 0;
             while (!queue.isEmpty()
                     && (batch.isEmpty()
                             || weight + queue.getFirst().weight() <= BATCH_WEIGHT_MAX)) {
-                Change change = queue.removeFirst();
+                ProjectionUpdate change = queue.removeFirst();
                 weight += change.weight();
                 queuedEvents -= change.weight();
                 batch.add(change);

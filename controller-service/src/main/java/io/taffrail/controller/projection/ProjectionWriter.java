@@ -1,7 +1,7 @@
 package io.taffrail.controller.projection;
 
-import io.taffrail.controller.projection.Change.Applied;
-import io.taffrail.controller.projection.Change.Replaced;
+import io.taffrail.controller.projection.ProjectionUpdate.Applied;
+import io.taffrail.controller.projection.ProjectionUpdate.Replaced;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
@@ -47,8 +47,8 @@ public final class ProjectionWriter {
 
     /**
      * @param preparation creates missing tables. It runs before the first write, because the
-     * database may have been down at startup, and after a failed write, because a database that the
-     * failure closed may have lost its newest tables
+     *     database may have been down at startup, and after a failed write, because a database that
+     *     the failure closed may have lost its newest tables
      * @param historyEventsMax the number of history events to keep
      */
     ProjectionWriter(
@@ -62,7 +62,7 @@ public final class ProjectionWriter {
         this.historyEventsMax = historyEventsMax;
     }
 
-    void write(List<Change> batch, long nowMs) {
+    void write(List<ProjectionUpdate> batch, long nowMs) {
         if (mayLackTables) {
             preparation.run();
         }
@@ -72,10 +72,10 @@ public final class ProjectionWriter {
         writtenIndex = Math.max(writtenIndex, batch.getLast().after().appliedIndex());
     }
 
-    private void writeAll(List<Change> batch, long nowMs) {
+    private void writeAll(List<ProjectionUpdate> batch, long nowMs) {
         ProjectionTables.Position position = tables.position();
         MetadataImage last = batch.getLast().after();
-        if (isOfAnotherCluster(position, last)) {
+        if (isDifferentCluster(position, last)) {
             tables.clear();
             position = ProjectionTables.Position.NONE;
             writtenIndex = 0;
@@ -88,13 +88,13 @@ public final class ProjectionWriter {
             touched.everything = true;
             history.add(gap(index, writtenIndex, last, nowMs));
         }
-        for (Change change : batch) {
+        for (ProjectionUpdate change : batch) {
             if (change.after().appliedIndex() <= index) {
                 continue;
             }
             switch (change) {
                 case Applied applied -> {
-                    history.addAll(History.of(applied.entry(), applied.before()));
+                    history.addAll(MetadataHistory.of(applied.entry(), applied.before()));
                     applied.entry().events().forEach(touched::add);
                 }
                 case Replaced replaced -> {
@@ -113,7 +113,7 @@ public final class ProjectionWriter {
         }
     }
 
-    private static boolean isOfAnotherCluster(
+    private static boolean isDifferentCluster(
             ProjectionTables.Position position, MetadataImage image) {
         return !position.clusterId().isEmpty()
                 && !image.clusterId().isEmpty()

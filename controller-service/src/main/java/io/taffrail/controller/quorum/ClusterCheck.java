@@ -52,6 +52,7 @@ final class ClusterCheck {
     /**
      * Runs before the log is opened, because a log with no other voter elects its controller
      * immediately.
+     *
      * @throws UnreadableMetadata if a majority of the peers belongs to another cluster
      */
     void beforeStart() {

@@ -8,25 +8,27 @@ import org.apache.ratis.protocol.exceptions.ChecksumException;
 /**
  * A corrupt log or snapshot. Distinct from other startup failures, such as a port in use or an
  * unreadable directory, after which the log is intact and must stay in place.
- * @param what a description of the damage
+ *
+ * @param description a description of the damage
  */
-record DamagedFiles(String what) {
+record DamagedFiles(String description) {
 
     /**
      * Classifies a failure to open the log, and returns it if it is damage that the other
      * controllers can repair.
+     *
      * @throws IOException if the failure is not damage, or there are no other controllers
      */
     static DamagedFiles in(QuorumConfig config, Exception failure) throws IOException {
-        String what =
+        String description =
                 "controller %d has a damaged metadata log in %s (%s)"
                         .formatted(config.nodeId(), config.directory(), cause(failure));
         if (isDamage(failure) && !config.isAlone()) {
-            return new DamagedFiles(what);
+            return new DamagedFiles(description);
         }
         if (isDamage(failure)) {
             throw new IOException(
-                    what
+                    description
                             + ", and there is no other controller to copy it from: restore the newest copy of the"
                             + " directory (docs/guides/recover-controllers.md)",
                     failure);

@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class EntryFeed implements MetadataLog.Listener {
 
     /** Limits one response, so that catching up cannot exhaust a node's memory. */
-    private static final int ANSWER_EVENTS_MAX = 20_000;
+    private static final int RESPONSE_EVENTS_MAX = 20_000;
 
     private final int eventsMax;
     private final ArrayDeque<MetadataEntry> recent = new ArrayDeque<>();
@@ -39,7 +39,7 @@ public final class EntryFeed implements MetadataLog.Listener {
         if (entry.events().isEmpty()) {
             return;
         }
-        List<Runnable> bells;
+        List<Runnable> callbacks;
         synchronized (this) {
             recent.addLast(entry);
             recentEvents += entry.events().size();
@@ -48,30 +48,30 @@ public final class EntryFeed implements MetadataLog.Listener {
                 recentEvents -= oldest.events().size();
                 floorIndex = oldest.index();
             }
-            bells = takeBells();
+            callbacks = takeCallbacks();
         }
-        bells.forEach(Runnable::run);
+        callbacks.forEach(Runnable::run);
     }
 
     @Override
     public void onSnapshot(MetadataImage image) {
-        List<Runnable> bells;
+        List<Runnable> callbacks;
         synchronized (this) {
             recent.clear();
             recentEvents = 0;
             floorIndex = image.appliedIndex();
-            bells = takeBells();
+            callbacks = takeCallbacks();
         }
-        bells.forEach(Runnable::run);
+        callbacks.forEach(Runnable::run);
     }
 
     @Override
     public void onLeadership(boolean isLeader) {
-        List<Runnable> bells;
+        List<Runnable> callbacks;
         synchronized (this) {
-            bells = takeBells();
+            callbacks = takeCallbacks();
         }
-        bells.forEach(Runnable::run);
+        callbacks.forEach(Runnable::run);
     }
 
     /**
@@ -96,7 +96,7 @@ public final class EntryFeed implements MetadataLog.Listener {
         int events = 0;
         for (MetadataEntry entry : missing) {
             events += entry.events().size();
-            if (!entries.isEmpty() && events > ANSWER_EVENTS_MAX) {
+            if (!entries.isEmpty() && events > RESPONSE_EVENTS_MAX) {
                 break;
             }
             entries.add(entry);
@@ -107,20 +107,21 @@ public final class EntryFeed implements MetadataLog.Listener {
     /**
      * Runs the callback once when there is an entry after the index, or immediately if there
      * already is one.
+     *
      * @return a ticket for cancelling the wait
      */
-    public long ring(long index, Runnable bell) {
+    public long notifyAfter(long index, Runnable callback) {
         long ticket;
         synchronized (this) {
             ticket = nextTicket++;
-            boolean isThere =
+            boolean isAvailable =
                     index < floorIndex || (!recent.isEmpty() && recent.getLast().index() > index);
-            if (!isThere) {
-                waiting.put(ticket, bell);
+            if (!isAvailable) {
+                waiting.put(ticket, callback);
                 return ticket;
             }
         }
-        bell.run();
+        callback.run();
         return ticket;
     }
 
@@ -128,9 +129,9 @@ public final class EntryFeed implements MetadataLog.Listener {
         waiting.remove(ticket);
     }
 
-    private List<Runnable> takeBells() {
-        List<Runnable> bells = new ArrayList<>(waiting.values());
+    private List<Runnable> takeCallbacks() {
+        List<Runnable> callbacks = new ArrayList<>(waiting.values());
         waiting.clear();
-        return bells;
+        return callbacks;
     }
 }

@@ -42,16 +42,16 @@ public final class JoinMarker {
         this.file = directory.resolve("joining");
     }
 
-    boolean isThere() {
+    boolean exists() {
         return Files.exists(file);
     }
 
-    boolean isOfMember() throws IOException {
-        return isThere() && Files.readString(file).strip().equals(MEMBER);
+    boolean isMember() throws IOException {
+        return exists() && Files.readString(file).strip().equals(MEMBER);
     }
 
-    boolean isOfNewcomer() throws IOException {
-        return isThere() && Files.readString(file).strip().equals(NEWCOMER);
+    boolean isNewcomer() throws IOException {
+        return exists() && Files.readString(file).strip().equals(NEWCOMER);
     }
 
     /** Prepares an empty metadata directory for a controller that adds itself to the quorum. */
@@ -110,7 +110,7 @@ public final class JoinMarker {
      * Moves the log to where Ratis does not open it, replacing any log that was moved there
      * earlier.
      */
-    Path putLogAside() throws IOException {
+    Path moveLogAside() throws IOException {
         Path aside = directory.resolve(DAMAGED);
         if (Files.exists(aside)) {
             deleteAll(aside);

@@ -17,27 +17,28 @@ final class LaggingVoters {
     static final long PAUSE_MS = 60_000;
 
     private long term;
-    private Set<Integer> before = Set.of();
+    private Set<Integer> previouslyLagging = Set.of();
     private boolean hasFound;
     private long foundMs;
 
     /**
      * A voter's response.
+     *
      * @param counted the last entry that the leader counted for it before the query
-     * @param has the last entry that it reports
+     * @param reported the last entry that it reports
      */
-    record Answer(int id, LogEnd counted, LogEnd has) {
-        boolean isShort() {
-            return !has.mayHold(counted);
+    record VoterResponse(int id, LogEnd counted, LogEnd reported) {
+        boolean isLagging() {
+            return !reported.mayContain(counted);
         }
     }
 
     /**
      * @param voters the lagging voters; at least one
      * @param successors the voters that have every entry counted for them, and can take over as
-     * leader
+     *     leader
      */
-    record Finding(List<Answer> voters, Set<Integer> successors) {
+    record Finding(List<VoterResponse> voters, Set<Integer> successors) {
         Finding {
             voters = List.copyOf(voters);
             successors = Set.copyOf(successors);
@@ -46,17 +47,19 @@ final class LaggingVoters {
 
     /**
      * @param term the term in which the leader queried the voters
-     * @param answers the responses received; a voter that did not respond does not count as lagging
+     * @param responses the responses received; a voter that did not respond does not count as
+     *     lagging
      * @param nowMs from a monotonic clock
      * @return the finding to act on, if any
      */
-    Optional<Finding> look(long term, List<Answer> answers, long nowMs) {
-        Set<Integer> beforeThat = term == this.term ? before : Set.of();
+    Optional<Finding> check(long term, List<VoterResponse> responses, long nowMs) {
+        Set<Integer> previous = term == this.term ? previouslyLagging : Set.of();
         this.term = term;
-        before = ids(answers.stream().filter(Answer::isShort).toList());
-        List<Answer> twice =
-                answers.stream()
-                        .filter(answer -> answer.isShort() && beforeThat.contains(answer.id()))
+        previouslyLagging = ids(responses.stream().filter(VoterResponse::isLagging).toList());
+        List<VoterResponse> twice =
+                responses.stream()
+                        .filter(response ->
+                                response.isLagging() && previous.contains(response.id()))
                         .toList();
         boolean isTooSoon = hasFound && nowMs - foundMs < PAUSE_MS;
         if (twice.isEmpty() || isTooSoon) {
@@ -66,10 +69,14 @@ final class LaggingVoters {
         foundMs = nowMs;
         return Optional.of(
                 new Finding(
-                        twice, ids(answers.stream().filter(answer -> !answer.isShort()).toList())));
+                        twice,
+                        ids(
+                                responses.stream()
+                                        .filter(response -> !response.isLagging())
+                                        .toList())));
     }
 
-    private static Set<Integer> ids(List<Answer> answers) {
-        return answers.stream().map(Answer::id).collect(Collectors.toUnmodifiableSet());
+    private static Set<Integer> ids(List<VoterResponse> responses) {
+        return responses.stream().map(VoterResponse::id).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -2,7 +2,7 @@ package io.taffrail.controller.quorum;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class LeadershipTransfer {
     private static final long REMOVAL_HAND_OVER_MS = 5_000;
 
     /** A successor responds once the first entry of its term is committed. */
-    private static final RetryPolicy UNTIL_IT_LEADS =
+    private static final RetryPolicy UNTIL_LEADER_READY =
             RetryPolicies.retryUpToMaximumCountWithFixedSleep(
                     50, TimeDuration.valueOf(100, TimeUnit.MILLISECONDS));
 
@@ -55,6 +55,7 @@ final class LeadershipTransfer {
 
     /**
      * Transfers leadership to the other voter with the longest log.
+     *
      * @return the new leader; empty if the transfer failed, in which case the others elect one
      */
     Optional<QuorumConfig.Peer> handOver() {
@@ -75,6 +76,7 @@ final class LeadershipTransfer {
 
     /**
      * Transfers leadership to the matching voter with the longest log.
+     *
      * @return the new leader; empty if no other voter matches
      * @throws IOException if the transfer failed or its outcome is unknown
      */
@@ -103,7 +105,7 @@ final class LeadershipTransfer {
     CommandReply removeItself() {
         Optional<QuorumConfig.Peer> successor = handOverWithin(REMOVAL_HAND_OVER_MS);
         if (successor.isEmpty()) {
-            return Refused.because(
+            return Rejected.because(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "controller %d is the leader and was not removed, because no other voter took over within %d"
                             + " ms: check that the others are running, and retry",
@@ -118,10 +120,10 @@ final class LeadershipTransfer {
                     present,
                     present.stream().filter(peer -> peer.id() != config.nodeId()).toList(),
                     config.keys(),
-                    UNTIL_IT_LEADS);
+                    UNTIL_LEADER_READY);
             return new Accepted();
         } catch (IOException e) {
-            return Refused.because(
+            return Rejected.because(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "controller %d, which took over from controller %d, did not confirm the removal (%s): check"
                             + " the voters before you retry",

@@ -2,7 +2,7 @@ package io.taffrail.controller.quorum;
 
 import io.taffrail.controller.command.CommandCodec;
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.StampedCommand;
@@ -24,19 +24,19 @@ import java.util.concurrent.CompletableFuture;
 public final class LocalMetadataLog implements MetadataLog {
 
     private static final CommandReply ALONE =
-            Refused.because(
+            Rejected.because(
                     ErrorCode.INVALID_REQUEST,
                     "an in-memory log always has exactly one controller");
 
     private final AppliedState state = new AppliedState();
     private final Clock clock;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private long lastIndex;
     private volatile boolean started;
 
     public LocalMetadataLog(Clock clock, long seed) {
         this.clock = clock;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
     }
 
     @Override
@@ -79,11 +79,11 @@ public final class LocalMetadataLog implements MetadataLog {
     @Override
     public synchronized CompletableFuture<CommandReply> propose(
             ControllerCommand command, String principal) {
-        Optional<Refused> objection = FeatureRules.objection(state.image(), command);
-        if (objection.isPresent()) {
-            return CompletableFuture.completedFuture(objection.get());
+        Optional<Rejected> rejection = FeatureRules.rejection(state.image(), command);
+        if (rejection.isPresent()) {
+            return CompletableFuture.completedFuture(rejection.get());
         }
-        var stamp = new CommandStamp(clock.nowMs(), chance.nextLong(), principal);
+        var stamp = new CommandStamp(clock.nowMs(), random.nextLong(), principal);
         byte[] logged = CommandCodec.encode(new StampedCommand(stamp, command));
         lastIndex++;
         return CompletableFuture.completedFuture(

@@ -40,25 +40,26 @@ final class LogCheck {
 
     /**
      * Truncates a torn write, which was not synced before a power loss and so never acknowledged.
+     *
      * @throws CorruptedFileException for any other damage, with the file and position
      */
-    void mend() throws IOException {
+    void repair() throws IOException {
         long snapshotIndex =
                 files(SNAPSHOT).stream().mapToLong(path -> index(SNAPSHOT, path)).max().orElse(-1);
         long lastIndex = snapshotIndex;
         for (Path path : files(SEGMENT)) {
             LogFile file = LogFile.of(Files.readAllBytes(path));
-            if (file.isTorn() && isWrittenTo(path)) {
-                cut(path, file.wholeBytes());
+            if (file.isTorn() && isActiveSegment(path)) {
+                truncate(path, file.validBytes());
                 LOG.warn(
                         "{} ended with a write that was not synced when this controller stopped: truncated it at byte {}",
                         path,
-                        file.wholeBytes());
-            } else if (!file.isWhole()) {
+                        file.validBytes());
+            } else if (!file.isValid()) {
                 throw new CorruptedFileException(
                         path.toFile(),
                         "the data at byte %d is not an entry with a valid checksum"
-                                .formatted(file.wholeBytes()));
+                                .formatted(file.validBytes()));
             }
             long firstIndex = index(SEGMENT, path);
             if (file.entries() == 0 && firstIndex <= snapshotIndex) {
@@ -103,12 +104,12 @@ final class LogCheck {
     }
 
     private List<Path> files(Pattern name) throws IOException {
-        try (Stream<Path> all = Files.find(directory, 3, (path, _) -> isOfLog(path, name))) {
+        try (Stream<Path> all = Files.find(directory, 3, (path, _) -> isLogFile(path, name))) {
             return all.sorted().toList();
         }
     }
 
-    private boolean isOfLog(Path path, Pattern name) {
+    private boolean isLogFile(Path path, Pattern name) {
         Path relative = directory.relativize(path);
         return relative.getNameCount() == 3
                 && !relative.startsWith(JoinMarker.DAMAGED)
@@ -116,11 +117,11 @@ final class LogCheck {
     }
 
     /** The other segments were synced when they were closed. */
-    private static boolean isWrittenTo(Path path) {
+    private static boolean isActiveSegment(Path path) {
         return path.getFileName().toString().startsWith("log_inprogress_");
     }
 
-    private static void cut(Path path, int bytes) throws IOException {
+    private static void truncate(Path path, int bytes) throws IOException {
         try (var channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             channel.truncate(bytes);
             channel.force(true);

@@ -9,12 +9,13 @@ import java.util.zip.CRC32C;
  * One segment file of the Ratis log. It contains the header {@code RaftLog1}, then the entries,
  * then zeros, because the file is preallocated. Each entry consists of its length (varint), that
  * many bytes, and the CRC-32C of both (four bytes, big-endian).
+ *
  * @param bytes the whole file
- * @param wholeBytes the position of the first invalid data, or the file's length if it contains
- * only the header, complete entries and trailing zeros
+ * @param validBytes the position of the first invalid data, or the file's length if it contains
+ *     only the header, complete entries and trailing zeros
  * @param entries the number of complete entries before that position
  */
-record LogFile(byte[] bytes, int wholeBytes, int entries) {
+record LogFile(byte[] bytes, int validBytes, int entries) {
 
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.UTF_8);
     private static final int CHECKSUM_BYTES = Integer.BYTES;
@@ -37,8 +38,8 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
         return new LogFile(bytes, isZero(bytes, at, bytes.length) ? bytes.length : at, entries);
     }
 
-    boolean isWhole() {
-        return wholeBytes == bytes.length;
+    boolean isValid() {
+        return validBytes == bytes.length;
     }
 
     /**
@@ -47,13 +48,13 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
      * that the write had been synced, so the file is corrupt.
      */
     boolean isTorn() {
-        return !isWhole() && hasLostSector() && !hasEntryBehind() && !isOneBitOff();
+        return !isValid() && hasLostSector() && !hasLaterEntry() && !isOneBitOff();
     }
 
     /** Whether the part of the invalid entry in any one sector is all zeros. */
     private boolean hasLostSector() {
         int end = (int) Math.min(claimedEnd(), bytes.length);
-        for (int from = wholeBytes; from < end; ) {
+        for (int from = validBytes; from < end; ) {
             int to = Math.min(end, (from / SECTOR_BYTES + 1) * SECTOR_BYTES);
             if (isZero(bytes, from, to)) {
                 return true;
@@ -68,7 +69,7 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
      * invalid.
      */
     private long claimedEnd() {
-        var in = ByteBuffer.wrap(bytes, wholeBytes, bytes.length - wholeBytes);
+        var in = ByteBuffer.wrap(bytes, validBytes, bytes.length - validBytes);
         long length = varint(in);
         return length <= 0 ? bytes.length : in.position() + length + CHECKSUM_BYTES;
     }
@@ -79,11 +80,11 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
      */
     private boolean isOneBitOff() {
         byte[] other = bytes.clone();
-        int lengthEnd = Math.min(bytes.length, wholeBytes + LENGTH_BYTES_MAX);
-        for (int at = wholeBytes; at < lengthEnd; at++) {
+        int lengthEnd = Math.min(bytes.length, validBytes + LENGTH_BYTES_MAX);
+        for (int at = validBytes; at < lengthEnd; at++) {
             for (int bit = 0; bit < Byte.SIZE; bit++) {
                 other[at] ^= (byte) (1 << bit);
-                if (endOfEntry(other, wholeBytes) != NO_ENTRY) {
+                if (endOfEntry(other, validBytes) != NO_ENTRY) {
                     return true;
                 }
                 other[at] ^= (byte) (1 << bit);
@@ -92,8 +93,8 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
         return false;
     }
 
-    private boolean hasEntryBehind() {
-        for (int at = wholeBytes + 1; at < bytes.length; at++) {
+    private boolean hasLaterEntry() {
+        for (int at = validBytes + 1; at < bytes.length; at++) {
             if (endOfEntry(bytes, at) != NO_ENTRY) {
                 return true;
             }

@@ -34,6 +34,7 @@ public interface MetadataLog extends AutoCloseable {
     /**
      * Logs and decides a command. The future never fails: a controller that is not the leader
      * rejects with {@code NOT_CONTROLLER}, and an unknown outcome is also reported as a rejection.
+     *
      * @param principal the requester
      */
     CompletableFuture<CommandReply> propose(ControllerCommand command, String principal);
@@ -41,6 +42,7 @@ public interface MetadataLog extends AutoCloseable {
     /**
      * Changes the voters. Like {@link #propose}, the future never fails. It completes only after a
      * new voter has caught up.
+     *
      * @param principal the requester
      */
     CompletableFuture<CommandReply> changeVoters(VoterChange change, String principal);

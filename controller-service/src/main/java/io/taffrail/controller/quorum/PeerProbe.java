@@ -53,27 +53,28 @@ final class PeerProbe implements AutoCloseable {
     }
 
     /** The log state of another controller. */
-    sealed interface Found {}
+    sealed interface PeerState {}
 
     /** It did not respond, or was not ready. */
-    record Silent(String why) implements Found {}
+    record Unavailable(String why) implements PeerState {}
 
     /** It has no log, or a log that was never written to. */
-    record Empty() implements Found {}
+    record Empty() implements PeerState {}
 
     /**
      * It has a non-empty log.
+     *
      * @param isStable whether no membership change is in progress
      */
     record Established(int id, boolean isLeader, boolean isStable, List<QuorumConfig.Peer> members)
-            implements Found {
+            implements PeerState {
 
         boolean hasMember(int id) {
             return members.stream().anyMatch(peer -> peer.id() == id);
         }
     }
 
-    Found ask(int id) {
+    PeerState probe(int id) {
         RaftPeerId peer = RatisNames.peerId(id);
         try {
             boolean hasGroup =
@@ -82,18 +83,18 @@ final class PeerProbe implements AutoCloseable {
                             .getGroupIds()
                             .contains(RatisNames.GROUP);
             return hasGroup
-                    ? found(id, client.getGroupManagementApi(peer).info(RatisNames.GROUP))
+                    ? peerState(id, client.getGroupManagementApi(peer).info(RatisNames.GROUP))
                     : new Empty();
         } catch (IOException | StatusRuntimeException e) {
-            return new Silent(String.valueOf(e.getMessage()));
+            return new Unavailable(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Found found(int id, GroupInfoReply info) {
+    private static PeerState peerState(int id, GroupInfoReply info) {
         LogInfoProto log = info.getLogInfoProto();
         RaftConfigurationProto conf = info.getConf().orElse(null);
         if (!info.isSuccess() || conf == null) {
-            return new Silent("its log is not open yet");
+            return new Unavailable("its log is not open yet");
         }
         RaftPeerRole role = info.getRoleInfoProto().getRole();
         boolean wasWritten =
@@ -111,7 +112,7 @@ final class PeerProbe implements AutoCloseable {
 
     /**
      * @return the last entry in another controller's log or snapshot; empty if it did not respond
-     * or has no open log
+     *     or has no open log
      */
     Optional<LogEnd> logEnd(int id) {
         try {
@@ -174,6 +175,7 @@ final class PeerProbe implements AutoCloseable {
      * Requests a compare-and-set of the members from the leader. Returns once a majority of both
      * the old and the new members has agreed. If nothing changes, the leader still responds only
      * after its current configuration is committed.
+     *
      * @throws IOException if the change was rejected or its outcome is unknown
      */
     static void changeMembers(

@@ -9,17 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The members of the metadata quorum and this controller's log settings.
+ *
  * @param nodeId this controller's id, which must be among the peers
  * @param peers all controllers, including this one; a single peer forms a quorum of one that opens
- * no port
+ *     no port
  * @param directory the directory of the log and its snapshots
  * @param electionTimeoutMs how long followers wait for a leader before they start an election;
- * unused by a quorum of one
+ *     unused by a quorum of one
  * @param snapshotEntries the number of commands after which a snapshot replaces the preceding log
  * @param auditMs how often the leader queries the other voters' log ends; unused by a quorum of one
  * @param keys the TLS keys for connections between controllers; null for plaintext
  * @param joinHost the address that it listens on even as the only peer, so that others can join;
- * null if none can
+ *     null if none can
  */
 public record QuorumConfig(
         int nodeId,

@@ -2,7 +2,7 @@ package io.taffrail.controller.quorum;
 
 import io.taffrail.controller.quorum.PeerProbe.Empty;
 import io.taffrail.controller.quorum.PeerProbe.Established;
-import io.taffrail.controller.quorum.PeerProbe.Found;
+import io.taffrail.controller.quorum.PeerProbe.PeerState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,18 +24,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes a controller with an empty directory a voter, on a separate thread. The controller may have
  * voted and acknowledged entries before it lost its disk, and Raft requires every voter to remember
- * both. Otherwise its vote could elect a leader that lacks committed entries. <ul> <li>If all
- * others are empty too, they form a new quorum together. <li>If another has a log, this controller
- * has the leader remove it from the quorum, and opens a log only after the removal is committed.
- * The leader fills the log and adds the controller again. Until then it neither votes nor counts
- * towards a majority. <li>If another has a log in which this controller is not a member, it waits
- * until an operator adds it. <li>If this controller is a newcomer, whose id the cluster has just
- * assigned, it adds itself. <li>If one is unreachable and the others are empty, it waits. </ul>
+ * both. Otherwise its vote could elect a leader that lacks committed entries.
+ *
+ * <ul>
+ *   <li>If all others are empty too, they form a new quorum together.
+ *   <li>If another has a log, this controller has the leader remove it from the quorum, and opens a
+ *       log only after the removal is committed. The leader fills the log and adds the controller
+ *       again. Until then it neither votes nor counts towards a majority.
+ *   <li>If another has a log in which this controller is not a member, it waits until an operator
+ *       adds it.
+ *   <li>If this controller is a newcomer, whose id the cluster has just assigned, it adds itself.
+ *   <li>If one is unreachable and the others are empty, it waits.
+ * </ul>
  */
 final class QuorumJoin implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorumJoin.class);
-    private static final long AGAIN_MS = 200;
+    private static final long RETRY_MS = 200;
 
     private final QuorumConfig config;
     private final RaftServer server;
@@ -46,8 +51,8 @@ final class QuorumJoin implements AutoCloseable {
     private final Thread thread;
 
     // Owned by the thread.
-    private boolean isOut;
-    private String lastSaid = "";
+    private boolean isOutsideQuorum;
+    private String lastStatus = "";
     private String lastFailure = "";
 
     /**
@@ -67,7 +72,7 @@ final class QuorumJoin implements AutoCloseable {
 
     private void run() {
         try {
-            while (!isAdmitted() && !closed.await(AGAIN_MS, TimeUnit.MILLISECONDS)) {
+            while (!isAdmitted() && !closed.await(RETRY_MS, TimeUnit.MILLISECONDS)) {
                 continue;
             }
         } catch (InterruptedException e) {
@@ -84,16 +89,16 @@ final class QuorumJoin implements AutoCloseable {
         try (var probe = new PeerProbe(others(), config.keys())) {
             return step(probe);
         } catch (IOException e) {
-            fail("is retrying, because " + e.getMessage());
+            logFailure("is retrying, because " + e.getMessage());
             return false;
         }
     }
 
     private boolean step(PeerProbe probe) throws IOException {
-        isOut |= marker.isOfNewcomer();
-        Map<Integer, Found> others = new TreeMap<>();
+        isOutsideQuorum |= marker.isNewcomer();
+        Map<Integer, PeerState> others = new TreeMap<>();
         for (QuorumConfig.Peer peer : others()) {
-            others.put(peer.id(), probe.ask(peer.id()));
+            others.put(peer.id(), probe.probe(peer.id()));
         }
         List<Established> established =
                 others.values().stream()
@@ -108,14 +113,14 @@ final class QuorumJoin implements AutoCloseable {
                 return join(other, established);
             }
         }
-        say("is waiting for the others to elect a leader: " + others);
+        logStatus("is waiting for the others to elect a leader: " + others);
         return false;
     }
 
-    private boolean begin(Map<Integer, Found> others) throws IOException {
+    private boolean begin(Map<Integer, PeerState> others) throws IOException {
         boolean areAllEmpty = others.values().stream().allMatch(Empty.class::isInstance);
-        if (!areAllEmpty || isOut || marker.isOfMember()) {
-            say(
+        if (!areAllEmpty || isOutsideQuorum || marker.isMember()) {
+            logStatus(
                     "has no log, and is waiting until all other controllers report that they have none either,"
                             + " or one is the leader: "
                             + others);
@@ -130,16 +135,16 @@ final class QuorumJoin implements AutoCloseable {
 
     private boolean join(Established leader, List<Established> all) throws IOException {
         boolean isMember = leader.hasMember(config.nodeId());
-        if (isMember && isOut && isRunning()) {
+        if (isMember && isOutsideQuorum && isRunning()) {
             marker.delete();
             LOG.info("controller {} has caught up and is now a voter", config.nodeId());
             return true;
         }
         if (isMember && hasGroup()) {
-            say("has opened a log and is being added to the quorum");
+            logStatus("has opened a log and is being added to the quorum");
             return false;
         }
-        boolean isGuest = !isMember && !marker.isOfMember() && !marker.isOfNewcomer();
+        boolean isGuest = !isMember && !marker.isMember() && !marker.isNewcomer();
         if (isGuest) {
             return waitAsGuest(leader, all);
         }
@@ -147,8 +152,8 @@ final class QuorumJoin implements AutoCloseable {
                 config.withAddresses(leader.members()).stream()
                         .filter(peer -> peer.id() != config.nodeId())
                         .toList();
-        if (!isOut) {
-            say("has no log, but its quorum has one: rejoining");
+        if (!isOutsideQuorum) {
+            logStatus("has no log, but its quorum has one: rejoining");
             marker.write(true);
             PeerProbe.changeMembers(
                     peer(leader.id()),
@@ -156,7 +161,7 @@ final class QuorumJoin implements AutoCloseable {
                     without,
                     config.keys(),
                     RetryPolicies.noRetry());
-            isOut = true;
+            isOutsideQuorum = true;
         }
         if (!hasGroup()) {
             addGroup(RaftGroup.valueOf(RatisNames.GROUP));
@@ -177,15 +182,15 @@ final class QuorumJoin implements AutoCloseable {
         boolean isKnown = all.stream().anyMatch(other -> other.hasMember(config.nodeId()));
         boolean isMajority = 2 * all.size() > leader.members().size();
         if (isKnown || !isMajority) {
-            say("is waiting for a majority to confirm that it is not a member: " + all);
+            logStatus("is waiting for a majority to confirm that it is not a member: " + all);
             return false;
         }
         if (!hasGroup()) {
             marker.write(false);
             addGroup(RaftGroup.valueOf(RatisNames.GROUP));
-            isOut = true;
+            isOutsideQuorum = true;
         }
-        say("is waiting to be added to the quorum (taffrail controller add)");
+        logStatus("is waiting to be added to the quorum (taffrail controller add)");
         return false;
     }
 
@@ -222,7 +227,7 @@ final class QuorumJoin implements AutoCloseable {
         }
     }
 
-    private void fail(String why) {
+    private void logFailure(String why) {
         if (!why.equals(lastFailure)) {
             lastFailure = why;
             LOG.info("controller {} {}", config.nodeId(), why);
@@ -230,9 +235,9 @@ final class QuorumJoin implements AutoCloseable {
     }
 
     /** Logs each reason once, not on every attempt. */
-    private void say(String what) {
-        if (!what.equals(lastSaid)) {
-            lastSaid = what;
+    private void logStatus(String what) {
+        if (!what.equals(lastStatus)) {
+            lastStatus = what;
             LOG.info("controller {} {}", config.nodeId(), what);
         }
     }

@@ -14,7 +14,7 @@ final class QuorumWarnings {
 
     private QuorumWarnings() {}
 
-    static void ofOpenListener(QuorumConfig config) {
+    static void warnOfOpenListener(QuorumConfig config) {
         QuorumKeys keys = config.keys();
         if (keys != null && !keys.isTransition()) {
             return;
@@ -32,7 +32,7 @@ final class QuorumWarnings {
     }
 
     /** The log determines the voters, so listing another peer does not add one. */
-    static void ofPeersWithoutVote(QuorumConfig config, QuorumStatus status) {
+    static void warnOfNonVoters(QuorumConfig config, QuorumStatus status) {
         List<Integer> voters = status.voters().stream().map(QuorumStatus.Voter::id).toList();
         config.peers().stream()
                 .filter(peer -> !config.isJoinable() && !voters.contains(peer.id()))

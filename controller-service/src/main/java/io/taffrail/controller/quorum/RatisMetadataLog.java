@@ -2,7 +2,7 @@ package io.taffrail.controller.quorum;
 
 import io.taffrail.controller.command.CommandCodec;
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.StampedCommand;
@@ -52,7 +52,7 @@ public final class RatisMetadataLog implements MetadataLog {
 
     private final QuorumConfig config;
     private final Clock clock;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final Consumer<Throwable> onBroken;
     private final AppliedState state = new AppliedState();
     private final ClusterIdFile clusterId;
@@ -77,13 +77,13 @@ public final class RatisMetadataLog implements MetadataLog {
     /**
      * @param seed initializes the generator of the seeds that this controller stamps commands with
      * @param onBroken stops the node; called if the log cannot be applied, or cannot be written and
-     * there are other controllers
+     *     there are other controllers
      */
     public RatisMetadataLog(
             QuorumConfig config, Clock clock, long seed, Consumer<Throwable> onBroken) {
         this.config = config;
         this.clock = clock;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         this.onBroken = onBroken;
         this.clusterId = new ClusterIdFile(config.directory());
         this.clusterCheck =
@@ -129,7 +129,7 @@ public final class RatisMetadataLog implements MetadataLog {
     @Override
     public void start() throws IOException {
         openServer();
-        QuorumWarnings.ofOpenListener(config);
+        QuorumWarnings.warnOfOpenListener(config);
         if (diskWatch != null) {
             diskWatch.start();
         }
@@ -138,16 +138,16 @@ public final class RatisMetadataLog implements MetadataLog {
     private void openServer() throws IOException {
         Files.createDirectories(config.directory());
         var marker = new JoinMarker(config.directory());
-        if (marker.isThere() && !marker.isOfNewcomer()) {
+        if (marker.exists() && !marker.isNewcomer()) {
             marker.deleteLog();
         }
         clusterId.load(marker.hasLog());
         clusterCheck.beforeStart();
         try {
-            new LogCheck(config.directory()).mend();
+            new LogCheck(config.directory()).repair();
             open(marker);
         } catch (IOException | RuntimeException failure) {
-            joinAgain(marker, DamagedFiles.in(config, failure));
+            rejoin(marker, DamagedFiles.in(config, failure));
         }
     }
 
@@ -169,7 +169,7 @@ public final class RatisMetadataLog implements MetadataLog {
                         .setParameters(parameters())
                         .setOption(marker.hasLog() ? StartupOption.RECOVER : StartupOption.FORMAT);
         boolean mustBeAdmitted =
-                config.peers().size() > 1 && (!marker.hasLog() || marker.isOfNewcomer());
+                config.peers().size() > 1 && (!marker.hasLog() || marker.isNewcomer());
         if (!mustBeAdmitted) {
             builder.setGroup(RatisNames.group(config.peers()));
         }
@@ -194,9 +194,9 @@ public final class RatisMetadataLog implements MetadataLog {
             }
         }
         if (mustBeAdmitted) {
-            var asking = new QuorumJoin(config, raft, marker);
-            admission = asking;
-            asking.start();
+            var join = new QuorumJoin(config, raft, marker);
+            admission = join;
+            join.start();
         }
     }
 
@@ -215,7 +215,7 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private Parameters parameters() throws IOException {
-        Parameters parameters = ChangeOver.parameters(config);
+        Parameters parameters = QuorumTlsTransition.parameters(config);
         // A quorum of one loads none of gRPC's classes.
         return config.isAlone()
                 ? parameters
@@ -243,7 +243,7 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     /** Rejoins as after a disk loss, because a controller must not vote with a damaged log. */
-    private void joinAgain(JoinMarker marker, DamagedFiles damage) throws IOException {
+    private void rejoin(JoinMarker marker, DamagedFiles damage) throws IOException {
         RaftServer raft = server;
         if (raft != null) {
             BoundedClose.close("damaged-controller-" + config.nodeId(), raft, CLOSE_LIMIT);
@@ -251,8 +251,8 @@ public final class RatisMetadataLog implements MetadataLog {
         marker.write(true);
         LOG.error(
                 "{}: it was moved to {}, and this controller will rejoin and copy the log from the others",
-                damage.what(),
-                marker.putLogAside());
+                damage.description(),
+                marker.moveLogAside());
         clusterId.load(false);
         open(marker);
     }
@@ -289,13 +289,13 @@ public final class RatisMetadataLog implements MetadataLog {
         if (raft == null || !isLeader) {
             return CompletableFuture.completedFuture(notController());
         }
-        Optional<Refused> objection = FeatureRules.objection(state.image(), command);
-        if (objection.isPresent()) {
-            return CompletableFuture.completedFuture(objection.get());
+        Optional<Rejected> rejection = FeatureRules.rejection(state.image(), command);
+        if (rejection.isPresent()) {
+            return CompletableFuture.completedFuture(rejection.get());
         }
-        return UpgradeCheck.objection(config, this, command)
-                .thenCompose(refused ->
-                        refused.map(CompletableFuture::<CommandReply>completedFuture)
+        return UpgradeCheck.rejection(config, this, command)
+                .thenCompose(rejected ->
+                        rejected.map(CompletableFuture::<CommandReply>completedFuture)
                                 .orElseGet(() -> submit(raft, command, principal)));
     }
 
@@ -304,7 +304,7 @@ public final class RatisMetadataLog implements MetadataLog {
         byte[] bytes = CommandCodec.encode(new StampedCommand(stamp(principal), command));
         if (bytes.length > RatisProperties.COMMAND_BYTES_MAX) {
             return CompletableFuture.completedFuture(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.INVALID_REQUEST,
                             "the request needs %d bytes in the metadata log, but the limit is %d: split it",
                             bytes.length,
@@ -322,7 +322,7 @@ public final class RatisMetadataLog implements MetadataLog {
         if (pending.incrementAndGet() > RatisProperties.PENDING_MAX) {
             pending.decrementAndGet();
             return CompletableFuture.completedFuture(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                             "%d changes are already waiting for the metadata log: retry later",
                             RatisProperties.PENDING_MAX));
@@ -347,7 +347,7 @@ public final class RatisMetadataLog implements MetadataLog {
         }
         if (config.isAlone()) {
             return CompletableFuture.completedFuture(
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.INVALID_REQUEST,
                             "controller %d runs alone and has no port for other controllers: list it with the others in"
                                     + " its taffrail.controller.peers, and restart it",
@@ -382,9 +382,9 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private void closeServer() throws IOException {
-        QuorumJoin asking = admission;
-        if (asking != null) {
-            asking.close();
+        QuorumJoin join = admission;
+        if (join != null) {
+            join.close();
         }
         if (notices != null) {
             notices.close();
@@ -418,8 +418,8 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private CommandStamp stamp(String principal) {
-        synchronized (chance) {
-            return new CommandStamp(clock.nowMs(), chance.nextLong(), principal);
+        synchronized (random) {
+            return new CommandStamp(clock.nowMs(), random.nextLong(), principal);
         }
     }
 
@@ -442,7 +442,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private CommandReply notController() {
         int leader = leaderId;
         boolean isKnown = leader >= 0 && leader != config.nodeId();
-        return Refused.because(
+        return Rejected.because(
                 ErrorCode.NOT_CONTROLLER,
                 "controller %d is not the active controller: %s",
                 config.nodeId(),
@@ -461,7 +461,7 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     private static CommandReply unknownOutcome(@Nullable Throwable cause) {
-        return Refused.because(
+        return Rejected.because(
                 ErrorCode.REQUEST_TIMED_OUT,
                 "the metadata log did not respond (%s): the change may or may not have been applied, so"
                         + " check before you retry",
@@ -477,8 +477,7 @@ public final class RatisMetadataLog implements MetadataLog {
                     leads ? "is now the leader" : "is no longer the leader");
             state.lead(leads);
             if (leads) {
-                CompletableFuture.runAsync(
-                        () -> QuorumWarnings.ofPeersWithoutVote(config, quorum()));
+                CompletableFuture.runAsync(() -> QuorumWarnings.warnOfNonVoters(config, quorum()));
             }
         }
     }

@@ -59,7 +59,7 @@ final class RatisProperties {
                     properties, Objects.requireNonNullElse(config.joinHost(), self.host()));
             GrpcConfigKeys.Server.setPort(properties, self.port());
             if (config.keys() != null) {
-                // ChangeOver has listeners of its own, which go with Java's sockets.
+                // QuorumTlsTransition has listeners of its own, which go with Java's sockets.
                 GrpcConfigKeys.setUseEpoll(properties, false);
                 GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
                 GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);

@@ -59,9 +59,9 @@ final class RatisStateMachine extends BaseStateMachine {
 
     /**
      * @param resumedIndex the state already includes the entries up to this one, and must not go
-     * back; -1 at startup
+     *     back; -1 at startup
      * @param onBroken called if a command could not be applied; the node must stop, because its
-     * state no longer matches the log
+     *     state no longer matches the log
      * @param onLogFailed called if the log could not be written; it accepts no entries afterwards
      */
     RatisStateMachine(
@@ -208,10 +208,10 @@ final class RatisStateMachine extends BaseStateMachine {
 
     /** Replaces the file atomically and durably. */
     static void write(Path path, byte[] bytes) throws IOException {
-        Path beside = path.resolveSibling(path.getFileName() + ".new");
+        Path temporary = path.resolveSibling(path.getFileName() + ".new");
         try (var channel =
                 FileChannel.open(
-                        beside,
+                        temporary,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
@@ -222,12 +222,12 @@ final class RatisStateMachine extends BaseStateMachine {
             channel.force(true);
         } catch (IOException e) {
             // On a full disk, the partial file has taken the last free space.
-            Files.deleteIfExists(beside);
+            Files.deleteIfExists(temporary);
             throw e;
         }
-        Files.move(beside, path, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
         try (var directory =
-                FileChannel.open(beside.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
+                FileChannel.open(temporary.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
             directory.force(true);
         }
     }

@@ -100,8 +100,8 @@ final class RatisStatus {
         long[] matched = info.getFollowerMatchIndices();
         // Both list the leader's log appenders in the same order, unless leadership changed between
         // the two calls.
-        boolean isOfOneMoment = matched != null && matched.length == followers.size();
-        for (int i = 0; isOfOneMoment && i < matched.length; i++) {
+        boolean isConsistent = matched != null && matched.length == followers.size();
+        for (int i = 0; isConsistent && i < matched.length; i++) {
             String id = followers.get(i).getId().getId().toStringUtf8();
             lastIndexes.put(Integer.parseInt(id), matched[i]);
         }

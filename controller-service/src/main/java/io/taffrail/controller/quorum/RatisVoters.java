@@ -2,7 +2,7 @@ package io.taffrail.controller.quorum;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,25 +40,25 @@ final class RatisVoters {
     }
 
     CompletableFuture<CommandReply> change(VoterChange change) {
-        List<QuorumConfig.Peer> present;
+        List<QuorumConfig.Peer> current;
         try {
-            present =
+            current =
                     server.getDivision(RatisNames.GROUP).getRaftConf().getCurrentPeers().stream()
                             .map(RatisNames::peer)
                             .toList();
         } catch (IOException e) {
             return CompletableFuture.completedFuture(unknownOutcome(change, e));
         }
-        Optional<Refused> objection = objection(change, present);
-        if (objection.isPresent()) {
-            return CompletableFuture.completedFuture(objection.get());
+        Optional<Rejected> rejection = rejection(change, current);
+        if (rejection.isPresent()) {
+            return CompletableFuture.completedFuture(rejection.get());
         }
         if (change instanceof VoterChange.Add) {
-            return submit(change, config.withAddresses(present));
+            return submit(change, config.withAddresses(current));
         }
         // A removal blocks on other controllers, so it runs on its own thread.
         return CompletableFuture.supplyAsync(
-                () -> remove(change, present),
+                () -> remove(change, current),
                 task -> Thread.ofPlatform().daemon().name("voter-removal").start(task));
     }
 
@@ -66,8 +66,8 @@ final class RatisVoters {
      * Ratis uses the new members as soon as the change is in the log. Without a majority of them it
      * can neither commit nor revert the change, and can never elect a leader again.
      */
-    private CommandReply remove(VoterChange change, List<QuorumConfig.Peer> present) {
-        List<QuorumConfig.Peer> remaining = changed(change, present);
+    private CommandReply remove(VoterChange change, List<QuorumConfig.Peer> current) {
+        List<QuorumConfig.Peer> remaining = changed(change, current);
         int needed = remaining.size() / 2 + 1;
         List<Integer> live;
         try (var probe = new PeerProbe(remaining, config.keys())) {
@@ -81,7 +81,7 @@ final class RatisVoters {
             return unknownOutcome(change, e);
         }
         if (live.size() < needed) {
-            return Refused.because(
+            return Rejected.because(
                     ErrorCode.INVALID_REQUEST,
                     "controller %d cannot be removed: of the remaining voters %s only %s respond, and a majority is %d. Start the others or remove them first",
                     change.id(),
@@ -91,37 +91,37 @@ final class RatisVoters {
         }
         return change.id() == config.nodeId()
                 ? transfer.removeItself()
-                : submit(change, present).join();
+                : submit(change, current).join();
     }
 
     private CompletableFuture<CommandReply> submit(
-            VoterChange change, List<QuorumConfig.Peer> present) {
+            VoterChange change, List<QuorumConfig.Peer> current) {
         try {
-            return server.setConfigurationAsync(request(present, changed(change, present)))
+            return server.setConfigurationAsync(request(current, changed(change, current)))
                     .handle((reply, failure) -> reply(change, reply, failure));
         } catch (IOException e) {
             return CompletableFuture.completedFuture(unknownOutcome(change, e));
         }
     }
 
-    static Optional<Refused> objection(VoterChange change, List<QuorumConfig.Peer> present) {
-        List<Integer> ids = present.stream().map(QuorumConfig.Peer::id).toList();
+    static Optional<Rejected> rejection(VoterChange change, List<QuorumConfig.Peer> current) {
+        List<Integer> ids = current.stream().map(QuorumConfig.Peer::id).toList();
         return switch (change) {
             case VoterChange.Add add when ids.contains(add.id()) ->
-                    refused(
+                    reject(
                             ErrorCode.DUPLICATE_VOTER,
                             "controller %d is already one of the voters %s",
                             add.id(),
                             ids);
             case VoterChange.Add _ -> Optional.empty();
             case VoterChange.Remove remove when !ids.contains(remove.id()) ->
-                    refused(
+                    reject(
                             ErrorCode.VOTER_NOT_FOUND,
                             "controller %d is not one of the voters %s",
                             remove.id(),
                             ids);
             case VoterChange.Remove remove when ids.size() == 1 ->
-                    refused(
+                    reject(
                             ErrorCode.INVALID_REQUEST,
                             "controller %d is the last voter: add another first",
                             remove.id());
@@ -130,8 +130,8 @@ final class RatisVoters {
     }
 
     private static List<QuorumConfig.Peer> changed(
-            VoterChange change, List<QuorumConfig.Peer> present) {
-        var changed = new ArrayList<>(present);
+            VoterChange change, List<QuorumConfig.Peer> current) {
+        var changed = new ArrayList<>(current);
         switch (change) {
             case VoterChange.Add add -> changed.add(add.peer());
             case VoterChange.Remove remove -> changed.removeIf(peer -> peer.id() == remove.id());
@@ -154,16 +154,16 @@ final class RatisVoters {
         Throwable failed = failure instanceof CompletionException ? failure.getCause() : failure;
         Throwable cause = reply == null ? failed : reply.getException();
         return switch (cause) {
-            case NotLeaderException _ -> lost();
-            case LeaderNotReadyException _ -> lost();
-            case LeaderSteppingDownException _ -> lost();
+            case NotLeaderException _ -> notController();
+            case LeaderNotReadyException _ -> notController();
+            case LeaderSteppingDownException _ -> notController();
             case ReconfigurationInProgressException _ ->
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.REQUEST_TIMED_OUT,
                             "another voter change is in progress: wait for it to complete, and check the voters before"
                                     + " you retry");
             case ReconfigurationTimeoutException _ ->
-                    Refused.because(
+                    Rejected.because(
                             ErrorCode.REQUEST_TIMED_OUT,
                             "controller %d did not catch up, so the voters are unchanged: start it with that id and"
                                     + " an empty directory at the address that you specified",
@@ -172,21 +172,21 @@ final class RatisVoters {
         };
     }
 
-    private static CommandReply lost() {
-        return Refused.because(
+    private static CommandReply notController() {
+        return Rejected.because(
                 ErrorCode.NOT_CONTROLLER,
                 "this is no longer the active controller: send the request to the active controller");
     }
 
-    private static Refused unknownOutcome(VoterChange change, @Nullable Throwable cause) {
-        return Refused.because(
+    private static Rejected unknownOutcome(VoterChange change, @Nullable Throwable cause) {
+        return Rejected.because(
                 ErrorCode.REQUEST_TIMED_OUT,
                 "the quorum did not respond about controller %d (%s): check the voters before you retry",
                 change.id(),
                 cause == null ? "no reason given" : String.valueOf(cause.getMessage()));
     }
 
-    private static Optional<Refused> refused(ErrorCode reason, String message, Object... values) {
-        return Optional.of(Refused.because(reason, message, values));
+    private static Optional<Rejected> reject(ErrorCode reason, String message, Object... values) {
+        return Optional.of(Rejected.because(reason, message, values));
     }
 }

@@ -15,7 +15,7 @@ public final class ReportedVoters {
             List<QuorumConfig.Peer> others, @Nullable QuorumKeys keys) throws IOException {
         try (var probe = new PeerProbe(others, keys)) {
             return others.stream()
-                    .map(peer -> probe.ask(peer.id()))
+                    .map(peer -> probe.probe(peer.id()))
                     .filter(PeerProbe.Established.class::isInstance)
                     .flatMap(found -> ((PeerProbe.Established) found).members().stream())
                     .distinct()

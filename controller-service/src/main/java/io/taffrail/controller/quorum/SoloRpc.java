@@ -79,28 +79,28 @@ public final class SoloRpc implements RpcType {
         @Override
         public RequestVoteReplyProto requestVote(RequestVoteRequestProto request)
                 throws IOException {
-            throw noOther();
+            throw noPeers();
         }
 
         @Override
         public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
                 throws IOException {
-            throw noOther();
+            throw noPeers();
         }
 
         @Override
         public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
                 throws IOException {
-            throw noOther();
+            throw noPeers();
         }
 
         @Override
         public StartLeaderElectionReplyProto startLeaderElection(
                 StartLeaderElectionRequestProto request) throws IOException {
-            throw noOther();
+            throw noPeers();
         }
 
-        private static IOException noOther() {
+        private static IOException noPeers() {
             return new IOException("a single-node quorum has no other controller to contact");
         }
     }

@@ -1,6 +1,6 @@
 package io.taffrail.controller.quorum;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -18,7 +18,7 @@ final class UpgradeCheck {
 
     private UpgradeCheck() {}
 
-    static CompletableFuture<Optional<Refused>> objection(
+    static CompletableFuture<Optional<Rejected>> rejection(
             QuorumConfig config, MetadataLog log, ControllerCommand command) {
         if (config.isAlone()
                 || !(command instanceof UpdateFeature update)
@@ -34,7 +34,7 @@ final class UpgradeCheck {
                                                 && levelMax(config, voter) < update.level())
                                 .findFirst()
                                 .map(voter ->
-                                        Refused.because(
+                                        Rejected.because(
                                                 ErrorCode.INVALID_UPDATE_VERSION,
                                                 "controller %d is down or does not support %s %d: start it with the new version, or remove it",
                                                 voter.id(),

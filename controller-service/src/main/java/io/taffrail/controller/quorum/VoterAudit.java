@@ -1,7 +1,7 @@
 package io.taffrail.controller.quorum;
 
-import io.taffrail.controller.quorum.LaggingVoters.Answer;
 import io.taffrail.controller.quorum.LaggingVoters.Finding;
+import io.taffrail.controller.quorum.LaggingVoters.VoterResponse;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class VoterAudit implements AutoCloseable {
      * Ratis sends nothing for up to 5 s to a voter that lacks entries, so the voter has nothing to
      * respond to.
      */
-    private static final long ANSWERED_LATELY_MS = 10_000;
+    private static final long RECENT_RESPONSE_MS = 10_000;
 
     private final QuorumConfig config;
     private final RaftServer server;
@@ -39,7 +39,7 @@ final class VoterAudit implements AutoCloseable {
     private final Thread thread;
 
     // Owned by the thread.
-    private final LaggingVoters shortVoters = new LaggingVoters();
+    private final LaggingVoters laggingVoters = new LaggingVoters();
 
     /**
      * @param server started, with or without a log
@@ -64,7 +64,7 @@ final class VoterAudit implements AutoCloseable {
         try {
             while (!closed.await(config.auditMs(), TimeUnit.MILLISECONDS)) {
                 try {
-                    look();
+                    audit();
                 } catch (IOException | RuntimeException e) {
                     LOG.debug("the voter audit failed this time", e);
                 }
@@ -74,30 +74,30 @@ final class VoterAudit implements AutoCloseable {
         }
     }
 
-    private void look() throws IOException {
+    private void audit() throws IOException {
         RaftServer.Division division = server.getDivision(RatisNames.GROUP);
         if (!division.getInfo().isLeaderReady()) {
             return;
         }
         QuorumStatus counted = RatisStatus.of(config, division);
-        List<Answer> answers = ask(counted, division);
-        boolean ledAllTheWhile =
+        List<VoterResponse> responses = query(counted, division);
+        boolean isStillLeader =
                 division.getInfo().isLeaderReady()
                         && division.getInfo().getCurrentTerm() == counted.term();
-        if (ledAllTheWhile && closed.getCount() > 0) {
-            shortVoters
-                    .look(counted.term(), answers, clock.nanoTime() / 1_000_000)
+        if (isStillLeader && closed.getCount() > 0) {
+            laggingVoters
+                    .check(counted.term(), responses, clock.nanoTime() / 1_000_000)
                     .ifPresent(this::act);
         }
     }
 
-    private List<Answer> ask(QuorumStatus counted, RaftServer.Division division)
+    private List<VoterResponse> query(QuorumStatus counted, RaftServer.Division division)
             throws IOException {
         List<QuorumStatus.Voter> voters =
-                counted.voters().stream().filter(this::isToBeAsked).toList();
-        var answers = new ArrayList<Answer>();
+                counted.voters().stream().filter(this::shouldQuery).toList();
+        var responses = new ArrayList<VoterResponse>();
         if (voters.isEmpty()) {
-            return answers;
+            return responses;
         }
         try (var probe =
                 new PeerProbe(
@@ -105,17 +105,17 @@ final class VoterAudit implements AutoCloseable {
             for (QuorumStatus.Voter voter : voters) {
                 var entry = new LogEnd(term(division, voter.lastIndex()), voter.lastIndex());
                 probe.logEnd(voter.id())
-                        .ifPresent(end -> answers.add(new Answer(voter.id(), entry, end)));
+                        .ifPresent(end -> responses.add(new VoterResponse(voter.id(), entry, end)));
             }
         }
-        return answers;
+        return responses;
     }
 
-    private boolean isToBeAsked(QuorumStatus.Voter voter) {
+    private boolean shouldQuery(QuorumStatus.Voter voter) {
         return voter.id() != config.nodeId()
                 && voter.lastIndex() != QuorumStatus.UNKNOWN
                 && voter.silentMs() != QuorumStatus.UNKNOWN
-                && voter.silentMs() <= ANSWERED_LATELY_MS;
+                && voter.silentMs() <= RECENT_RESPONSE_MS;
     }
 
     /** 0 for an entry that a snapshot has replaced. */
@@ -130,7 +130,7 @@ final class VoterAudit implements AutoCloseable {
                 "{}. Its directory may have been replaced with an older copy, which is unsafe: delete a"
                         + " controller's directory instead, so that it rejoins empty (decision 12). Controller {} {}",
                 finding.voters().stream()
-                        .map(VoterAudit::sentence)
+                        .map(VoterAudit::describe)
                         .collect(Collectors.joining(". ")),
                 config.nodeId(),
                 hasSuccessor
@@ -142,9 +142,9 @@ final class VoterAudit implements AutoCloseable {
         }
     }
 
-    private static String sentence(Answer voter) {
+    private static String describe(VoterResponse voter) {
         return "controller %d is recorded as having entry %s, but its log ends at entry %s"
-                .formatted(voter.id(), voter.counted(), voter.has());
+                .formatted(voter.id(), voter.counted(), voter.reported());
     }
 
     private void handOver(Finding finding) {

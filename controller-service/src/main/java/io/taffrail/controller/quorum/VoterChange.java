@@ -8,6 +8,7 @@ public sealed interface VoterChange {
     /**
      * Adds a controller, which must be running and waiting to be added. It votes once it has caught
      * up.
+     *
      * @param peer the address on which it listens for other controllers
      */
     record Add(QuorumConfig.Peer peer) implements VoterChange {

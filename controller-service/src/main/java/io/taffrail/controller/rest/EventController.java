@@ -26,6 +26,7 @@ public class EventController {
 
     /**
      * A history event.
+     *
      * @param id increases over time
      * @param before null if the resource did not exist before
      * @param after null if the resource no longer exists

@@ -50,7 +50,7 @@ final class Filters {
                     ? Long.valueOf(text)
                     : Long.valueOf(Instant.parse(text).toEpochMilli());
         } catch (DateTimeParseException | NumberFormatException e) {
-            throw new BadQuery(
+            throw new InvalidQueryException(
                     "%s '%s' is not a valid time: use 2026-01-31T12:00:00Z, or milliseconds since the epoch"
                             .formatted(parameter, text));
         }

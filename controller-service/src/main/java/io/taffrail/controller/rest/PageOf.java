@@ -6,6 +6,7 @@ import org.springframework.data.domain.Page;
 
 /**
  * One page of a list.
+ *
  * @param page zero-based
  * @param size the maximum number of items per page
  * @param total the number of items on all pages

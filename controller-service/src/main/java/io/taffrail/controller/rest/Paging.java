@@ -19,7 +19,7 @@ final class Paging {
 
     /**
      * @param sort a name, optionally followed by {@code ,asc} or {@code ,desc}; null for the
-     * default
+     *     default
      * @param sortable maps the valid sort names to entity properties
      * @param tieBreaker a unique property, so that pages neither repeat nor skip a row
      */
@@ -31,13 +31,15 @@ final class Paging {
             Sort defaultSort,
             String tieBreaker) {
         if (page < 0) {
-            throw new BadQuery("page %d is negative: the first page is 0".formatted(page));
+            throw new InvalidQueryException(
+                    "page %d is negative: the first page is 0".formatted(page));
         }
         if (size < 1 || size > SIZE_MAX) {
-            throw new BadQuery("size %d is outside the range 1 to %d".formatted(size, SIZE_MAX));
+            throw new InvalidQueryException(
+                    "size %d is outside the range 1 to %d".formatted(size, SIZE_MAX));
         }
         if ((long) page * size > ROWS_SKIPPED_MAX) {
-            throw new BadQuery(
+            throw new InvalidQueryException(
                     "page %d of size %d starts after row %d: use a filter instead"
                             .formatted(page, size, ROWS_SKIPPED_MAX));
         }
@@ -51,7 +53,7 @@ final class Paging {
         String direction = parts.length == 2 ? parts[1] : "asc";
         boolean isDirection = direction.equals("asc") || direction.equals("desc");
         if (property == null || !isDirection) {
-            throw new BadQuery(
+            throw new InvalidQueryException(
                     "invalid sort '%s': use one of %s, followed by ,asc or ,desc"
                             .formatted(sort, sortable.keySet().stream().sorted().toList()));
         }

@@ -16,7 +16,7 @@ public class Problems {
     Problems() {}
 
     @ExceptionHandler
-    ProblemDetail onBadQuery(BadQuery bad) {
+    ProblemDetail onBadQuery(InvalidQueryException bad) {
         return problem(String.valueOf(bad.getMessage()));
     }
 

@@ -3,7 +3,7 @@ package io.taffrail.controller.rest;
 import io.taffrail.controller.projection.HistoryViews;
 import io.taffrail.controller.projection.TopicViews;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.access.HistoryRights;
+import io.taffrail.kernel.access.HistoryPermissions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.domain.Specification;
@@ -53,7 +53,9 @@ final class Visibility {
     private static <V> Specification<V> visible(
             Access access, String type, String property, List<String> names) {
         List<String> visible =
-                names.stream().filter(name -> HistoryRights.maySee(access, type, name)).toList();
+                names.stream()
+                        .filter(name -> HistoryPermissions.maySee(access, type, name))
+                        .toList();
         return (row, query, criteria) ->
                 visible.isEmpty() ? criteria.disjunction() : row.get(property).in(visible);
     }

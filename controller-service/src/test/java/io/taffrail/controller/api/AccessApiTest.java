@@ -101,14 +101,14 @@ class AccessApiTest {
                             .setSaltedPassword(new byte[32]);
             var bob = new ScramCredentialDeletion().setName("bob").setMechanism((byte) 1);
 
-            var answer =
+            var response =
                     node.ask(
                             new AlterUserScramCredentialsRequestData()
                                     .setUpsertions(List.of(alice))
                                     .setDeletions(List.of(bob)),
                             AlterUserScramCredentialsResponseData.class);
 
-            assertThat(answer.results())
+            assertThat(response.results())
                     .extracting(
                             AlterUserScramCredentialsResult::user,
                             result -> Errors.forCode(result.errorCode()))
@@ -124,11 +124,11 @@ class AccessApiTest {
             limitMutations(node, 1);
 
             assertThat(errorOf(node, "burst", 30)).isEqualTo(Errors.NONE);
-            var refused = node.createTopic("more", 1, 1);
+            var rejected = node.createTopic("more", 1, 1);
 
-            assertThat(Errors.forCode(refused.topics().find("more").errorCode()))
+            assertThat(Errors.forCode(rejected.topics().find("more").errorCode()))
                     .isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED);
-            assertThat(refused.throttleTimeMs()).isPositive();
+            assertThat(rejected.throttleTimeMs()).isPositive();
 
             limitMutations(node, null);
             assertThat(errorOf(node, "more", 1)).isEqualTo(Errors.NONE);
@@ -167,8 +167,8 @@ class AccessApiTest {
     }
 
     private static Errors errorOf(TestNode node, String topic, int partitions) throws Exception {
-        var answer = node.createTopic(topic, partitions, 1);
-        return Errors.forCode(answer.topics().find(topic).errorCode());
+        var response = node.createTopic(topic, partitions, 1);
+        return Errors.forCode(response.topics().find(topic).errorCode());
     }
 
     private static void limitMutations(TestNode node, Integer perSecond) throws Exception {
@@ -182,10 +182,10 @@ class AccessApiTest {
                         .setEntity(
                                 List.of(new EntityData().setEntityType("user").setEntityName(null)))
                         .setOps(List.of(edit));
-        var answer =
+        var response =
                 node.ask(
                         new AlterClientQuotasRequestData().setEntries(List.of(entry)),
                         AlterClientQuotasResponseData.class);
-        assertThat(answer.entries().getFirst().errorCode()).isZero();
+        assertThat(response.entries().getFirst().errorCode()).isZero();
     }
 }

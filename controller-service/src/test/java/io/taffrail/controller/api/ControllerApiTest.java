@@ -85,7 +85,7 @@ class ControllerApiTest {
             assertThat(topic.numPartitions()).isEqualTo(4);
             assertThat(topic.replicationFactor()).isEqualTo((short) 1);
             assertThat(topic.topicId())
-                    .isEqualTo(Ids.wire(controller.image().topic("orders").id()));
+                    .isEqualTo(KafkaUuids.wire(controller.image().topic("orders").id()));
             assertThat(topic.configs())
                     .filteredOn(config -> config.name().equals("flush.messages"))
                     .singleElement()
@@ -213,9 +213,9 @@ class ControllerApiTest {
                                                     .setName("orders"),
                                             new DeleteTopicsRequestData.DeleteTopicState()
                                                     .setName("none")));
-            var answer = one.ask(delete, DeleteTopicsResponseData.class).responses();
-            assertThat(answer.find("orders").errorCode()).isZero();
-            assertThat(Errors.forCode(answer.find("none").errorCode()))
+            var response = one.ask(delete, DeleteTopicsResponseData.class).responses();
+            assertThat(response.find("orders").errorCode()).isZero();
+            assertThat(Errors.forCode(response.find("none").errorCode()))
                     .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
             assertThat(controller.image().topic("orders")).isNull();
         }
@@ -281,23 +281,23 @@ class ControllerApiTest {
                                     List.of(
                                             new AlterPartitionRequestData.TopicData()
                                                     .setTopicId(
-                                                            Ids.wire(
+                                                            KafkaUuids.wire(
                                                                     controller
                                                                             .image()
                                                                             .topic("orders")
                                                                             .id()))
                                                     .setPartitions(List.of(partition))));
 
-            var answer =
+            var response =
                     leader.ask(request, AlterPartitionResponseData.class)
                             .topics()
                             .getFirst()
                             .partitions()
                             .getFirst();
 
-            assertThat(answer.errorCode()).isZero();
-            assertThat(answer.isr()).containsExactly(before.leader());
-            assertThat(answer.partitionEpoch()).isEqualTo(before.partitionEpoch() + 1);
+            assertThat(response.errorCode()).isZero();
+            assertThat(response.isr()).containsExactly(before.leader());
+            assertThat(response.partitionEpoch()).isEqualTo(before.partitionEpoch() + 1);
             assertThat(
                             Errors.forCode(
                                     leader.ask(request, AlterPartitionResponseData.class)

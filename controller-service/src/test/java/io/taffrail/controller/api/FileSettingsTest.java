@@ -45,11 +45,11 @@ class FileSettingsTest {
                                     .setName("orders")
                                     .setNumPartitions(1)
                                     .setReplicationFactor((short) -1));
-            var answered =
+            var responded =
                     one.ask(request, CreateTopicsResponseData.class).topics().iterator().next();
-            assertThat(Errors.forCode(answered.errorCode()))
+            assertThat(Errors.forCode(responded.errorCode()))
                     .isEqualTo(Errors.INVALID_REPLICATION_FACTOR);
-            assertThat(answered.errorMessage())
+            assertThat(responded.errorMessage())
                     .isEqualTo(
                             "replication factor 2 exceeds the number of brokers, 1: reduce it, or start more brokers;"
                                     + " the default comes from default.replication.factor and min.insync.replicas");
@@ -68,9 +68,9 @@ class FileSettingsTest {
                     .add(new CreatableTopicConfig().setName("retention.ms").setValue("5000"));
             var request = new CreateTopicsRequestData().setValidateOnly(true);
             request.topics().add(topic);
-            var answered =
+            var responded =
                     one.ask(request, CreateTopicsResponseData.class).topics().iterator().next();
-            assertThat(answered.configs())
+            assertThat(responded.configs())
                     .filteredOn(config -> config.name().equals("retention.ms"))
                     .extracting(CreatableTopicConfigs::value)
                     .containsExactly("5000");

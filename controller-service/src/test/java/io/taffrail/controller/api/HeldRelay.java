@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class HeldRelay implements AutoCloseable {
 
-    private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket api = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int serverPort;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final AtomicInteger accepted = new AtomicInteger();
@@ -28,7 +28,7 @@ final class HeldRelay implements AutoCloseable {
     }
 
     int port() {
-        return door.getLocalPort();
+        return api.getLocalPort();
     }
 
     int accepted() {
@@ -42,7 +42,7 @@ final class HeldRelay implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                Socket client = door.accept();
+                Socket client = api.accept();
                 accepted.incrementAndGet();
                 var server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
                 sockets.addAll(List.of(client, server));
@@ -71,7 +71,7 @@ final class HeldRelay implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        api.close();
         for (Socket each : sockets) {
             each.close();
         }

@@ -49,37 +49,37 @@ class HistoryHandlerTest {
 
     @Test
     void theQueryAndItsLinesRoundTrip() throws Exception {
-        var asked = new AtomicReference<HistoryQuery>();
+        var requested = new AtomicReference<HistoryQuery>();
         var query = new HistoryQuery(Long.MAX_VALUE, -1, 7, "LEADER_CHANGED", null, 5, 9);
-        HistoryResponse answer =
+        HistoryResponse response =
                 ask(
                         query,
                         question -> {
-                            asked.set(question);
+                            requested.set(question);
                             return List.of(LINE, LINE);
                         });
-        assertThat(asked.get()).isEqualTo(query);
-        assertThat(answer.errorCode()).isZero();
-        assertThat(answer.lines()).containsExactly(LINE, LINE);
+        assertThat(requested.get()).isEqualTo(query);
+        assertThat(response.errorCode()).isZero();
+        assertThat(response.lines()).containsExactly(LINE, LINE);
     }
 
     @Test
     void aDatabaseFailureIsAnErrorResponse() throws Exception {
-        HistoryResponse answer =
+        HistoryResponse response =
                 ask(
                         HistoryQuery.newest(1),
                         _ -> {
                             throw new IllegalStateException("broken by the test");
                         });
-        assertThat(answer.errorCode()).isEqualTo(Errors.UNKNOWN_SERVER_ERROR.code());
-        assertThat(answer.errorMessage()).contains("cannot be read");
+        assertThat(response.errorCode()).isEqualTo(Errors.UNKNOWN_SERVER_ERROR.code());
+        assertThat(response.errorMessage()).contains("cannot be read");
     }
 
     @Test
     void moreLinesThanTheLimitAreRejected() throws Exception {
-        HistoryResponse answer = ask(HistoryQuery.newest(1_001), _ -> List.of());
-        assertThat(answer.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
-        assertThat(answer.errorMessage())
+        HistoryResponse response = ask(HistoryQuery.newest(1_001), _ -> List.of());
+        assertThat(response.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
+        assertThat(response.errorMessage())
                 .isEqualTo(
                         "1001 history entries were requested, but the limit is 1000 per request");
     }

@@ -64,10 +64,10 @@ class LeadershipApiTest {
             one.createTopic("orders", 3, 1);
             var request = new ElectLeadersRequestData().setTopicPartitions(null);
 
-            var answer = one.ask(request, ElectLeadersResponseData.class);
+            var response = one.ask(request, ElectLeadersResponseData.class);
 
-            assertThat(answer.errorCode()).isZero();
-            assertThat(answer.replicaElectionResults()).isEmpty();
+            assertThat(response.errorCode()).isZero();
+            assertThat(response.replicaElectionResults()).isEmpty();
         }
     }
 
@@ -180,27 +180,32 @@ class LeadershipApiTest {
         try (var one = TestNode.broker(0, controller.port())) {
             var request =
                     new DescribeQuorumRequestData()
-                            .setTopics(List.of(asked("__cluster_metadata"), asked("orders")));
+                            .setTopics(
+                                    List.of(requested("__cluster_metadata"), requested("orders")));
 
-            var answer = one.ask(request, DescribeQuorumResponseData.class);
+            var response = one.ask(request, DescribeQuorumResponseData.class);
 
-            assertThat(answer.errorCode()).isZero();
-            var log = answer.topics().getFirst().partitions().getFirst();
+            assertThat(response.errorCode()).isZero();
+            var log = response.topics().getFirst().partitions().getFirst();
             assertThat(log.errorCode()).isZero();
             assertThat(log.leaderId()).isZero();
             assertThat(log.highWatermark()).isPositive();
             assertThat(log.currentVoters())
                     .singleElement()
                     .satisfies(v -> assertThat(v.logEndOffset()).isEqualTo(log.highWatermark()));
-            assertThat(answer.nodes()).hasSize(1);
+            assertThat(response.nodes()).hasSize(1);
             assertThat(
                             Errors.forCode(
-                                    answer.topics().getLast().partitions().getFirst().errorCode()))
+                                    response.topics()
+                                            .getLast()
+                                            .partitions()
+                                            .getFirst()
+                                            .errorCode()))
                     .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
     }
 
-    private static DescribeQuorumRequestData.TopicData asked(String topic) {
+    private static DescribeQuorumRequestData.TopicData requested(String topic) {
         return new DescribeQuorumRequestData.TopicData()
                 .setTopicName(topic)
                 .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()));
@@ -223,14 +228,14 @@ class LeadershipApiTest {
                                 List.of(
                                         new AlterPartitionRequestData.TopicData()
                                                 .setTopicId(
-                                                        Ids.wire(
+                                                        KafkaUuids.wire(
                                                                 controller
                                                                         .image()
                                                                         .topic("orders")
                                                                         .id()))
                                                 .setPartitions(List.of(wanted))));
-        var answer = leader.ask(request, AlterPartitionResponseData.class);
-        assertThat(answer.topics().getFirst().partitions().getFirst().errorCode()).isZero();
+        var response = leader.ask(request, AlterPartitionResponseData.class);
+        assertThat(response.topics().getFirst().partitions().getFirst().errorCode()).isZero();
     }
 
     private static AlterPartitionRequestData.BrokerState state(int id, TestNode node) {

@@ -33,9 +33,9 @@ class RulesLevelApiTest {
         try (var one = TestNode.broker(0, controller.port())) {
             assertThat(finalizeLevel(one, 1, DOWNGRADE)).isEqualTo(Errors.NONE);
 
-            AlterConfigsResourceResponse refused = drain(one);
-            assertThat(Errors.forCode(refused.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
-            assertThat(refused.errorMessage())
+            AlterConfigsResourceResponse rejected = drain(one);
+            assertThat(Errors.forCode(rejected.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
+            assertThat(rejected.errorMessage())
                     .contains("requires taffrail.rules level 2, but the cluster is at level 1");
 
             assertThat(finalizeLevel(one, 2, UPGRADE)).isEqualTo(Errors.NONE);

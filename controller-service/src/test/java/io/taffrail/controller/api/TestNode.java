@@ -73,9 +73,9 @@ public final class TestNode implements AutoCloseable {
         return node;
     }
 
-    public <T extends ApiMessage> T ask(ApiMessage request, Class<T> answer)
+    public <T extends ApiMessage> T ask(ApiMessage request, Class<T> response)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return client.send(controller, 2, request, 20_000, answer).get(20, TimeUnit.SECONDS);
+        return client.send(controller, 2, request, 20_000, response).get(20, TimeUnit.SECONDS);
     }
 
     public CreateTopicsResponseData createTopic(String name, int partitions, int replicas)

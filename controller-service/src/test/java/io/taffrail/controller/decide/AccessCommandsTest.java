@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.AclsRemoved;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AddAcls;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
@@ -83,16 +83,17 @@ class AccessCommandsTest {
         given.when(without("SCRAM-SHA-256"));
         given.when(without("SCRAM-SHA-512"));
         assertThat(given.image.access().users()).isEmpty();
-        assertThat(given.refusal(without("SCRAM-SHA-512"))).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND);
+        assertThat(given.rejection(without("SCRAM-SHA-512")))
+                .isEqualTo(ErrorCode.RESOURCE_NOT_FOUND);
     }
 
     @Test
     void aWeakCredentialIsRejected() {
-        assertThat(given.refusal(password("alice", "SCRAM-SHA-256", 4095)))
+        assertThat(given.rejection(password("alice", "SCRAM-SHA-256", 4095)))
                 .isEqualTo(ErrorCode.UNACCEPTABLE_CREDENTIAL);
-        assertThat(given.refusal(password("", "SCRAM-SHA-256", 4096)))
+        assertThat(given.rejection(password("", "SCRAM-SHA-256", 4096)))
                 .isEqualTo(ErrorCode.UNACCEPTABLE_CREDENTIAL);
-        assertThat(given.refusal(password("alice", "PLAIN", 4096)))
+        assertThat(given.rejection(password("alice", "PLAIN", 4096)))
                 .isEqualTo(ErrorCode.UNSUPPORTED_SASL_MECHANISM);
     }
 
@@ -109,7 +110,7 @@ class AccessCommandsTest {
                         new QuotaEdit("consumer_byte_rate", 0.5),
                         new QuotaEdit("producer_byte_rate", 1.0))) {
             var edits = List.of(new QuotaEdit("producer_byte_rate", 2048.0), bad);
-            assertThat(given.refusal(new ChangeQuotas(ALICES, edits)))
+            assertThat(given.rejection(new ChangeQuotas(ALICES, edits)))
                     .as("%s", bad)
                     .isEqualTo(ErrorCode.INVALID_REQUEST);
         }
@@ -130,7 +131,7 @@ class AccessCommandsTest {
                         new QuotaEntity(null, null, null),
                         new QuotaEntity("alice", null, "10.0.0.7"),
                         new QuotaEntity(null, null, "shop.local"))) {
-            assertThat(given.refusal(new ChangeQuotas(nobody, rate)))
+            assertThat(given.rejection(new ChangeQuotas(nobody, rate)))
                     .isEqualTo(ErrorCode.INVALID_REQUEST);
         }
     }
@@ -139,11 +140,11 @@ class AccessCommandsTest {
     void anApiKeyIsCreatedOnceAndRevokedOnce() {
         var made = new ChangeApiKey("k1", new ApiKey("k1", "alice", "aGFzaA==", 0, ApiKey.NEVER));
         assertThat(given.when(made)).isEqualTo(new Accepted());
-        assertThat(given.refusal(made)).isEqualTo(ErrorCode.DUPLICATE_RESOURCE);
+        assertThat(given.rejection(made)).isEqualTo(ErrorCode.DUPLICATE_RESOURCE);
 
         var withdrawn = new ChangeApiKey("k1", null);
         assertThat(given.when(withdrawn)).isEqualTo(new Accepted());
-        assertThat(given.refusal(withdrawn)).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND);
+        assertThat(given.rejection(withdrawn)).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND);
 
         var past = new ChangeApiKey("k2", new ApiKey("k2", "alice", "aGFzaA==", 0, 5));
         assertThat(message(given.when(past))).contains("is in the past");
@@ -165,7 +166,7 @@ class AccessCommandsTest {
                         password("alice", "SCRAM-SHA-256", 4096),
                         new ChangeQuotas(ALICES, List.of()),
                         new ChangeApiKey("k1", null))) {
-            assertThat(given.refusal(command)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+            assertThat(given.rejection(command)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         }
     }
 
@@ -257,7 +258,7 @@ class AccessCommandsTest {
                 .singleElement()
                 .matches(key -> key.equals(key.plain()));
         assertThat(given.image.access().tokenSecret()).isNull();
-        assertThat(given.refusal(new ChangeAccess(new KeyUsed("k"))))
+        assertThat(given.rejection(new ChangeAccess(new KeyUsed("k"))))
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 
@@ -287,6 +288,6 @@ class AccessCommandsTest {
     }
 
     private static String message(CommandReply reply) {
-        return ((Refused) reply).rejected().message();
+        return ((Rejected) reply).rejected().message();
     }
 }

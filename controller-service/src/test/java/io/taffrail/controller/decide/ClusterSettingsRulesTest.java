@@ -80,7 +80,7 @@ class ClusterSettingsRulesTest {
         given.when(new UnregisterNode(1));
         start(2, Map.of());
         assertThat(retention(2, Map.of())).isEqualTo(3_600_000);
-        assertThat(given.refusal(level(6))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
+        assertThat(given.rejection(level(6))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
     }
 
     @Test
@@ -145,12 +145,12 @@ class ClusterSettingsRulesTest {
     @Test
     void aJoinWithAnotherValueIsRejectedWithBothValues() {
         start(1, AN_HOUR);
-        assertThat(ClusterSettings.joinObjection(given.image, Map.of())).isEmpty();
+        assertThat(ClusterSettings.joinRejection(given.image, Map.of())).isEmpty();
         assertThat(
-                        ClusterSettings.joinObjection(
+                        ClusterSettings.joinRejection(
                                 given.image, Map.of("log.retention.minutes", "60")))
                 .isEmpty();
-        assertThat(ClusterSettings.joinObjection(given.image, FOREVER).orElseThrow())
+        assertThat(ClusterSettings.joinRejection(given.image, FOREVER).orElseThrow())
                 .startsWith("log.retention.ms is -1 on the new node and 3600000 in the cluster.");
     }
 
@@ -161,7 +161,7 @@ class ClusterSettingsRulesTest {
         given.when(new UnregisterNode(4));
         assertThat(given.image.node(4)).isNull();
         set(ConfigResource.broker(3), "broker.decommission", new UUID(1, 3).toString());
-        assertThat(given.refusal(new UnregisterNode(2))).isEqualTo(ErrorCode.INVALID_REQUEST);
+        assertThat(given.rejection(new UnregisterNode(2))).isEqualTo(ErrorCode.INVALID_REQUEST);
         assertThat(retention(1, AN_HOUR)).isEqualTo(-1);
 
         setForAll("log.retention.ms", "-1");
@@ -173,8 +173,8 @@ class ClusterSettingsRulesTest {
     void aFailedBrokerCanBeRemovedAlthoughItDisagreesOnAStaticSetting() {
         start(1, Map.of());
         start(2, Map.of("log.cleaner.enable", "false"));
-        assertThat(ClusterSettings.removalObjection(given.image, 1)).isEmpty();
-        assertThat(ClusterSettings.removalObjection(given.image, 2))
+        assertThat(ClusterSettings.removalRejection(given.image, 1)).isEmpty();
+        assertThat(ClusterSettings.removalRejection(given.image, 2))
                 .contains(
                         "Removing broker 2 would change log.cleaner.enable from false to true. First restart another broker with the current value.");
     }
@@ -184,11 +184,11 @@ class ClusterSettingsRulesTest {
         start(1, Map.of());
         set(ConfigResource.broker(1), "log.retention.ms", "-1");
         assertThat(retention(2, Map.of())).isEqualTo(604_800_000);
-        assertThat(ClusterSettings.joinObjection(given.image, Map.of()).orElseThrow())
+        assertThat(ClusterSettings.joinRejection(given.image, Map.of()).orElseThrow())
                 .startsWith(
                         "log.retention.ms is set dynamically to -1 on broker 1, but the cluster's value is 604800000.");
         setForAll("log.retention.ms", "-1");
-        assertThat(ClusterSettings.joinObjection(given.image, Map.of())).isEmpty();
+        assertThat(ClusterSettings.joinRejection(given.image, Map.of())).isEmpty();
     }
 
     @Test
@@ -203,10 +203,10 @@ class ClusterSettingsRulesTest {
 
     @Test
     void anEarlierReleaseJoinsOnlyAtALevelThatItSupports() {
-        assertThat(ClusterSettings.joinObjection(given.image, null).orElseThrow())
+        assertThat(ClusterSettings.joinRejection(given.image, null).orElseThrow())
                 .contains("Upgrade it");
         given.when(level(6));
-        assertThat(ClusterSettings.joinObjection(given.image, null)).isEmpty();
+        assertThat(ClusterSettings.joinRejection(given.image, null)).isEmpty();
     }
 
     @Test

@@ -23,25 +23,25 @@ class ClusterSizeTest {
 
     @Test
     void aTopicMayReachThePartitionLimitButNotExceedIt() {
-        assertThat(size.objection(given.image, topic("more", 2), 0)).isEmpty();
-        assertThat(size.objection(given.image, topic("more", 3), 0))
-                .hasValueSatisfying(refused -> {
-                    assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.POLICY_VIOLATION);
-                    assertThat(refused.rejected().message())
+        assertThat(size.rejection(given.image, topic("more", 2), 0)).isEmpty();
+        assertThat(size.rejection(given.image, topic("more", 3), 0))
+                .hasValueSatisfying(rejected -> {
+                    assertThat(rejected.rejected().reason()).isEqualTo(ErrorCode.POLICY_VIOLATION);
+                    assertThat(rejected.rejected().message())
                             .contains("has 8 partitions", "3 more", "limit of 10", "TAFFRAIL_HEAP");
                 });
     }
 
     @Test
     void partitionsInFlightCountToo() {
-        assertThat(size.objection(given.image, topic("more", 2), 1)).isPresent();
+        assertThat(size.rejection(given.image, topic("more", 2), 1)).isPresent();
     }
 
     @Test
     void addingPartitionsCountsOnlyTheNewOnes() {
-        assertThat(size.objection(given.image, new CreatePartitions("orders", 10, List.of()), 0))
+        assertThat(size.rejection(given.image, new CreatePartitions("orders", 10, List.of()), 0))
                 .isEmpty();
-        assertThat(size.objection(given.image, new CreatePartitions("orders", 11, List.of()), 0))
+        assertThat(size.rejection(given.image, new CreatePartitions("orders", 11, List.of()), 0))
                 .isPresent();
     }
 
@@ -49,7 +49,7 @@ class ClusterSizeTest {
     void aClusterAboveTheLimitCanStillShrink() {
         var delete = new DeleteTopic(given.image.topic("orders").id());
 
-        assertThat(new ClusterSize(1).objection(given.image, delete, 0)).isEmpty();
+        assertThat(new ClusterSize(1).rejection(given.image, delete, 0)).isEmpty();
     }
 
     private static CreateTopic topic(String name, int partitions) {

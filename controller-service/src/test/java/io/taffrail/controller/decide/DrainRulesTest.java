@@ -3,7 +3,7 @@ package io.taffrail.controller.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
@@ -130,7 +130,7 @@ class DrainRulesTest {
     @Test
     void notAllBrokersCanBeDrainedAtOnce() {
         assertThat(
-                        given.refusal(
+                        given.rejection(
                                 edit(ConfigResource.ALL_BROKERS, ConfigEdit.Operation.SET, "true")))
                 .isEqualTo(ErrorCode.INVALID_CONFIG);
     }
@@ -139,9 +139,9 @@ class DrainRulesTest {
     void aClusterAtAnOlderLevelRejectsADrainUntilTheLevelIsRaised() {
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 1, true));
 
-        Refused refused = (Refused) drain(1);
-        assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(refused.rejected().message())
+        Rejected rejected = (Rejected) drain(1);
+        assertThat(rejected.rejected().reason()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(rejected.rejected().message())
                 .contains("requires taffrail.rules level 2")
                 .contains("the cluster is at level 1");
         assertThat(DrainRules.draining(given.image)).isEmpty();
@@ -154,7 +154,7 @@ class DrainRulesTest {
     void aDowngradeBelowDrainSupportIsRejectedDuringADrain() {
         drain(1);
 
-        assertThat(given.refusal(new UpdateFeature(FeatureRules.RULES, (short) 1, true)))
+        assertThat(given.rejection(new UpdateFeature(FeatureRules.RULES, (short) 1, true)))
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
     }
 

@@ -1,7 +1,7 @@
 package io.taffrail.controller.decide;
 
 import io.taffrail.controller.command.CommandReply;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
@@ -84,10 +84,10 @@ final class Given {
     }
 
     CommandReply when(ControllerCommand command) {
-        Optional<Refused> objection = FeatureRules.objection(image, command);
-        if (objection.isPresent()) {
+        Optional<Rejected> rejection = FeatureRules.rejection(image, command);
+        if (rejection.isPresent()) {
             lastEvents = List.of();
-            return objection.get();
+            return rejection.get();
         }
         index++;
         var stamped =
@@ -101,15 +101,15 @@ final class Given {
     }
 
     /** Returns the reason for a rejection, after checking that it changed nothing. */
-    ErrorCode refusal(ControllerCommand command) {
+    ErrorCode rejection(ControllerCommand command) {
         CommandReply reply = when(command);
-        if (!(reply instanceof Refused refused)) {
+        if (!(reply instanceof Rejected rejected)) {
             throw new AssertionError("expected a refusal of " + command + ", but got " + reply);
         }
         if (!lastEvents.isEmpty()) {
             throw new AssertionError("refused, but changed " + lastEvents);
         }
-        return refused.rejected().reason();
+        return rejected.rejected().reason();
     }
 
     /** The leader of the topic's first partition proposes that ISR. */

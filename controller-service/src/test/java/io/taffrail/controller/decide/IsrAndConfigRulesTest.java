@@ -33,7 +33,7 @@ class IsrAndConfigRulesTest {
         assertThat(given.partition("t", 0).partitionEpoch()).isEqualTo(1);
         assertThat(given.partition("t", 0).leaderEpoch()).isZero();
 
-        assertThat(propose(1, 0, 1, 1, 2, 3).refused()).isNull();
+        assertThat(propose(1, 0, 1, 1, 2, 3).rejection()).isNull();
         assertThat(given.partition("t", 0).isr()).containsExactly(1, 2, 3);
     }
 
@@ -56,7 +56,7 @@ class IsrAndConfigRulesTest {
         assertThat(reason(propose(2, 0, partitionEpoch, 2)))
                 .as("the new leader, in the epoch before")
                 .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
-        assertThat(propose(2, 1, partitionEpoch, 2).refused()).isNull();
+        assertThat(propose(2, 1, partitionEpoch, 2).rejection()).isNull();
     }
 
     @Test
@@ -77,7 +77,7 @@ class IsrAndConfigRulesTest {
 
         assertThat(reason(propose(1, 0, partitionEpoch, member(1), new IsrMember(3, before))))
                 .isEqualTo(ErrorCode.INELIGIBLE_REPLICA);
-        assertThat(propose(1, 0, partitionEpoch, member(1), member(3)).refused()).isNull();
+        assertThat(propose(1, 0, partitionEpoch, member(1), member(3)).rejection()).isNull();
     }
 
     @Test
@@ -102,7 +102,7 @@ class IsrAndConfigRulesTest {
                         .outcomes();
 
         assertThat(reason(outcomes.get(0))).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-        assertThat(outcomes.get(1).refused()).isNull();
+        assertThat(outcomes.get(1).rejection()).isNull();
         assertThat(reason(outcomes.get(2))).isEqualTo(ErrorCode.INVALID_REQUEST);
     }
 
@@ -132,7 +132,7 @@ class IsrAndConfigRulesTest {
         assertThat(given.image.configs(topic)).containsEntry("cleanup.policy", "delete,compact");
         alter(topic, false, edit("cleanup.policy", Operation.SUBTRACT, "delete"));
         assertThat(given.image.configs(topic)).containsEntry("cleanup.policy", "compact");
-        assertThat(refusal(topic, edit("retention.ms", Operation.APPEND, "1")))
+        assertThat(rejection(topic, edit("retention.ms", Operation.APPEND, "1")))
                 .isEqualTo(ErrorCode.INVALID_CONFIG);
     }
 
@@ -141,7 +141,7 @@ class IsrAndConfigRulesTest {
         var topic = ConfigResource.topic("t");
 
         assertThat(
-                        refusal(
+                        rejection(
                                 topic,
                                 edit("retention.ms", Operation.SET, "5"),
                                 edit("segment.bytes", Operation.SET, "1")))
@@ -152,11 +152,11 @@ class IsrAndConfigRulesTest {
     @Test
     void settingsNeedAnExistingResource() {
         var edit = edit("num.partitions", Operation.SET, "3");
-        assertThat(refusal(ConfigResource.topic("none"), edit))
+        assertThat(rejection(ConfigResource.topic("none"), edit))
                 .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-        assertThat(refusal(ConfigResource.broker(9), edit))
+        assertThat(rejection(ConfigResource.broker(9), edit))
                 .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
-        assertThat(refusal(new ConfigResource(ConfigResource.Type.BROKER, "x"), edit))
+        assertThat(rejection(new ConfigResource(ConfigResource.Type.BROKER, "x"), edit))
                 .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
         assertThat(alter(ConfigResource.broker(1), false, edit)).isEqualTo(new Accepted());
         assertThat(alter(ConfigResource.ALL_BROKERS, false, edit)).isEqualTo(new Accepted());
@@ -166,8 +166,8 @@ class IsrAndConfigRulesTest {
         return given.when(new AlterConfigs(resource, List.of(edits), replaces));
     }
 
-    private ErrorCode refusal(ConfigResource resource, ConfigEdit... edits) {
-        return given.refusal(new AlterConfigs(resource, List.of(edits), false));
+    private ErrorCode rejection(ConfigResource resource, ConfigEdit... edits) {
+        return given.rejection(new AlterConfigs(resource, List.of(edits), false));
     }
 
     private static ConfigEdit edit(String key, Operation operation, @Nullable String value) {
@@ -199,7 +199,7 @@ class IsrAndConfigRulesTest {
     }
 
     private static ErrorCode reason(IsrOutcome outcome) {
-        assertThat(outcome.refused()).isNotNull();
-        return outcome.refused().reason();
+        assertThat(outcome.rejection()).isNotNull();
+        return outcome.rejection().reason();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
 import io.taffrail.controller.command.CommandReply.ProducerIds;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
@@ -52,7 +52,7 @@ class NodeRulesTest {
         Given given = Given.cluster().broker(1_000, null);
         RegisterNode second = Given.registration(1_000, 77, null);
 
-        assertThat(given.refusal(second)).isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
+        assertThat(given.rejection(second)).isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
 
         given.when(new FenceNode(1_000, given.epoch(1_000)));
         assertThat(given.when(second)).isInstanceOf(NodeAdmitted.class);
@@ -69,7 +69,7 @@ class NodeRulesTest {
         assertThat(given.image.node(1).fenced()).isTrue();
         assertThat(given.partition("t", 0).leader()).isEqualTo(2);
         assertThat(given.partition("t", 0).isr()).containsExactly(2);
-        assertThat(given.refusal(new UnfenceNode(1, before)))
+        assertThat(given.rejection(new UnfenceNode(1, before)))
                 .as("what the process before still sends")
                 .isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
     }
@@ -79,7 +79,7 @@ class NodeRulesTest {
         Given given = Given.cluster();
         var stranger = new RegisterNode(1, "other", new UUID(0, 1), List.of(), null, List.of());
 
-        assertThat(given.refusal(stranger)).isEqualTo(ErrorCode.INCONSISTENT_CLUSTER_ID);
+        assertThat(given.rejection(stranger)).isEqualTo(ErrorCode.INCONSISTENT_CLUSTER_ID);
         var own =
                 new RegisterNode(
                         1, given.image.clusterId(), new UUID(0, 1), List.of(), null, List.of());
@@ -158,7 +158,7 @@ class NodeRulesTest {
 
         assertThat(given.image.node(1)).isNull();
         assertThat(given.partition("t", 0).leader()).isEqualTo(2);
-        assertThat(given.refusal(new UnregisterNode(1)))
+        assertThat(given.rejection(new UnregisterNode(1)))
                 .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
     }
 
@@ -170,9 +170,9 @@ class NodeRulesTest {
         var second = (ProducerIds) given.when(new AllocateProducerIds(2, given.epoch(2)));
 
         assertThat(second.first()).isEqualTo(first.first() + first.count());
-        assertThat(given.refusal(new AllocateProducerIds(1, given.epoch(1) + 1)))
+        assertThat(given.rejection(new AllocateProducerIds(1, given.epoch(1) + 1)))
                 .isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
-        assertThat(given.refusal(new AllocateProducerIds(9, 1)))
+        assertThat(given.rejection(new AllocateProducerIds(9, 1)))
                 .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
     }
 
@@ -194,9 +194,9 @@ class NodeRulesTest {
         var newer = new RulesLevels((short) (FeatureRules.RULES_LEVEL_MAX + 1), (short) 9);
 
         for (RulesLevels levels : Arrays.asList(null, older, newer)) {
-            var refused = (Refused) given.when(registration(levels));
-            assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-            assertThat(refused.rejected().message())
+            var rejected = (Rejected) given.when(registration(levels));
+            assertThat(rejected.rejected().reason()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+            assertThat(rejected.rejected().message())
                     .contains("node 1 supports taffrail.rules")
                     .contains("the cluster is at level " + FeatureRules.RULES_LEVEL_MAX);
         }
@@ -220,11 +220,11 @@ class NodeRulesTest {
     void onlySupportedFeaturesAndLevelsAreFinalized() {
         Given given = Given.cluster();
 
-        assertThat(given.refusal(new UpdateFeature("other", (short) 1, false)))
+        assertThat(given.rejection(new UpdateFeature("other", (short) 1, false)))
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(given.refusal(new UpdateFeature(FeatureRules.RULES, (short) 99, false)))
+        assertThat(given.rejection(new UpdateFeature(FeatureRules.RULES, (short) 99, false)))
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(given.refusal(new UpdateFeature(FeatureRules.RULES, (short) 0, true)))
+        assertThat(given.rejection(new UpdateFeature(FeatureRules.RULES, (short) 0, true)))
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(given.when(new UpdateFeature(FeatureRules.RULES, (short) 7, false)))
                 .isEqualTo(new Accepted());

@@ -26,8 +26,8 @@ class QueueRulesTest {
 
     @Test
     void shareSettingsAreRejectedBelowLevelSixWithTheRemedy() {
-        assertThat(FeatureRules.objection(atLevel(5), PAUSE).orElseThrow().rejected().message())
+        assertThat(FeatureRules.rejection(atLevel(5), PAUSE).orElseThrow().rejected().message())
                 .contains("level 5", "taffrail.rules=6");
-        assertThat(FeatureRules.objection(atLevel(6), PAUSE)).isEmpty();
+        assertThat(FeatureRules.rejection(atLevel(6), PAUSE)).isEmpty();
     }
 }

@@ -183,7 +183,7 @@ class ReassignmentRulesTest {
                 (PartitionOutcomes)
                         given.when(new ReassignPartitions(true, List.of(none, one, one)));
         assertThat(reply.outcomes())
-                .extracting(o -> o.refused() == null ? null : o.refused().reason())
+                .extracting(o -> o.rejection() == null ? null : o.rejection().reason())
                 .containsExactly(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null, ErrorCode.INVALID_REQUEST);
     }
@@ -192,7 +192,7 @@ class ReassignmentRulesTest {
     void theReplicationFactorCannotChangeUnlessAllowed() {
         var wish = new Reassignment(T, List.of(1, 2, 3));
         var reply = (PartitionOutcomes) given.when(new ReassignPartitions(false, List.of(wish)));
-        assertThat(reply.outcomes().getFirst().refused().reason())
+        assertThat(reply.outcomes().getFirst().rejection().reason())
                 .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
         move(3, 4);
         reply =
@@ -200,7 +200,7 @@ class ReassignmentRulesTest {
                         given.when(
                                 new ReassignPartitions(
                                         false, List.of(new Reassignment(T, List.of(4, 5)))));
-        assertThat(reply.outcomes().getFirst().refused())
+        assertThat(reply.outcomes().getFirst().rejection())
                 .as("two before, two after, four for a while")
                 .isNull();
     }
@@ -236,7 +236,7 @@ class ReassignmentRulesTest {
                         given.when(
                                 new ReassignPartitions(true, List.of(new Reassignment(T, target))));
         PartitionOutcome outcome = reply.outcomes().getFirst();
-        return outcome.refused() == null ? null : outcome.refused().reason();
+        return outcome.rejection() == null ? null : outcome.rejection().reason();
     }
 
     private PartitionImage partition() {

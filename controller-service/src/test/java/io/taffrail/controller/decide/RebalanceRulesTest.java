@@ -84,7 +84,7 @@ class RebalanceRulesTest {
                 .isInstanceOf(CommandReply.NodeAdmitted.class);
         given.when(new UnregisterNode(3));
 
-        assertThat(given.refusal(Given.registration(3, 71, null)))
+        assertThat(given.rejection(Given.registration(3, 71, null)))
                 .isEqualTo(ErrorCode.POLICY_VIOLATION);
         given.when(
                 new RegisterNode(3, "", new UUID(1, 1), List.of(), null, List.of(new UUID(9, 9))));
@@ -103,12 +103,12 @@ class RebalanceRulesTest {
                 new ConfigEdit(RebalanceConfigs.MEMBERS, ConfigEdit.Operation.APPEND, "4@d:9094");
 
         assertThat(
-                        given.refusal(
+                        given.rejection(
                                 new AlterConfigs(
                                         ConfigResource.ALL_BROKERS, List.of(delete), false)))
                 .isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(
-                        given.refusal(
+                        given.rejection(
                                 set(
                                         ConfigResource.ALL_BROKERS,
                                         RebalanceConfigs.MEMBERS,
@@ -145,6 +145,6 @@ class RebalanceRulesTest {
         given.when(new UpdateFeature(RulesLevels.FEATURE, (short) 5, true));
 
         assertThat(given.image.configs(ConfigResource.ALL_BROKERS)).isEmpty();
-        assertThat(given.refusal(throttle)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(given.rejection(throttle)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 }

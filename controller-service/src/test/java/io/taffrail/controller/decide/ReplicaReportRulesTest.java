@@ -272,7 +272,7 @@ class ReplicaReportRulesTest {
                 .isTrue();
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 5, true));
 
-        assertThat(given.refusal(reportOf(2, Condition.INCOMPLETE, 0, 0, 0)))
+        assertThat(given.rejection(reportOf(2, Condition.INCOMPLETE, 0, 0, 0)))
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         assertThat(
                         ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image)))

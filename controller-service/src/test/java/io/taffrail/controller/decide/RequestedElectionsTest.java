@@ -60,7 +60,7 @@ class RequestedElectionsTest {
         var none = new PartitionName("none", 0);
         var beyond = new PartitionName("t", 7);
         assertThat(elect(false, none, beyond))
-                .extracting(outcome -> outcome.refused().reason())
+                .extracting(outcome -> outcome.rejection().reason())
                 .containsOnly(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
@@ -121,7 +121,7 @@ class RequestedElectionsTest {
 
     private static ErrorCode reasonOf(List<PartitionOutcome> outcomes) {
         assertThat(outcomes).hasSize(1);
-        return outcomes.getFirst().refused().reason();
+        return outcomes.getFirst().rejection().reason();
     }
 
     private List<ChangeReason> reasons() {

@@ -3,7 +3,7 @@ package io.taffrail.controller.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit.Operation;
@@ -41,11 +41,11 @@ class StateTopicRulesTest {
 
             assertThat(given.when(new DeleteTopic(given.image.topic(name).id())))
                     .isInstanceOfSatisfying(
-                            Refused.class,
-                            refused ->
-                                    assertThat(refused.rejected().message())
+                            Rejected.class,
+                            rejected ->
+                                    assertThat(rejected.rejected().message())
                                             .contains(name, "instead"));
-            assertThat(given.refusal(new CreatePartitions(name, 9, List.of())))
+            assertThat(given.rejection(new CreatePartitions(name, 9, List.of())))
                     .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
     }
@@ -66,15 +66,15 @@ class StateTopicRulesTest {
             })
     void anUnsafeOverrideIsRejectedWithTheValueAndTheRemedy(
             String topic, String name, String value, String remedy) {
-        assertThat(given.refusal(new CreateTopic(topic, 1, 1, List.of(), Map.of(name, value))))
+        assertThat(given.rejection(new CreateTopic(topic, 1, 1, List.of(), Map.of(name, value))))
                 .isEqualTo(ErrorCode.INVALID_CONFIG);
         given.topic(topic, List.of(List.of(1)));
 
         assertThat(given.when(set(ConfigResource.topic(topic), name, value)))
                 .isInstanceOfSatisfying(
-                        Refused.class,
-                        refused ->
-                                assertThat(refused.rejected().message())
+                        Rejected.class,
+                        rejected ->
+                                assertThat(rejected.rejected().message())
                                         .contains(name + "=" + value, remedy));
     }
 
@@ -83,7 +83,7 @@ class StateTopicRulesTest {
         given.when(new CreateTopic(OFFSETS, 1, 1, List.of(), Map.of("cleanup.policy", "compact")));
         var resource = ConfigResource.topic(OFFSETS);
         var append = new ConfigEdit("cleanup.policy", Operation.APPEND, "delete");
-        assertThat(given.refusal(new AlterConfigs(resource, List.of(append), false)))
+        assertThat(given.rejection(new AlterConfigs(resource, List.of(append), false)))
                 .isEqualTo(ErrorCode.INVALID_CONFIG);
 
         assertThat(given.when(new AlterConfigs(resource, List.of(), true)))
@@ -93,7 +93,7 @@ class StateTopicRulesTest {
 
     @Test
     void theRegistryHasOnePartition() {
-        assertThat(given.refusal(new CreateTopic("_schemas", 6, 1, List.of(), Map.of())))
+        assertThat(given.rejection(new CreateTopic("_schemas", 6, 1, List.of(), Map.of())))
                 .isEqualTo(ErrorCode.INVALID_PARTITIONS);
     }
 

@@ -3,8 +3,8 @@ package io.taffrail.controller.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
-import io.taffrail.controller.command.CommandReply.TopicMade;
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
@@ -25,7 +25,7 @@ class TopicRulesTest {
     void aNewTopicHasALeaderForEachPartitionAndItsSettings() {
         Given given = Given.brokers(1);
 
-        var made = (TopicMade) given.when(topic("orders", 3, 1, Map.of("retention.ms", "5")));
+        var made = (CreatedTopic) given.when(topic("orders", 3, 1, Map.of("retention.ms", "5")));
 
         assertThat(made.partitions()).isEqualTo(3);
         assertThat(given.image.topic("orders").id()).isEqualTo(made.topicId());
@@ -45,7 +45,7 @@ class TopicRulesTest {
         given.when(topic("orders", 1, 1, Map.of()));
         UUID id = given.image.topic("orders").id();
 
-        assertThat(given.refusal(topic("orders", 1, 1, Map.of())))
+        assertThat(given.rejection(topic("orders", 1, 1, Map.of())))
                 .isEqualTo(ErrorCode.TOPIC_ALREADY_EXISTS);
         assertThat(given.image.topic("orders").id()).isEqualTo(id);
     }
@@ -60,7 +60,7 @@ class TopicRulesTest {
         given.when(topic("orders", 1, 1, Map.of()));
 
         assertThat(given.image.topic("orders").id()).isNotEqualTo(first);
-        assertThat(given.refusal(new DeleteTopic(first)))
+        assertThat(given.rejection(new DeleteTopic(first)))
                 .as("a delayed retry of the deletion does not hit the new topic")
                 .isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
     }
@@ -81,7 +81,7 @@ class TopicRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "..", "a b", "a/b", "naïve"})
     void aNameThatCannotBeADirectoryIsRejected(String name) {
-        assertThat(Given.brokers(1).refusal(topic(name, 1, 1, Map.of())))
+        assertThat(Given.brokers(1).rejection(topic(name, 1, 1, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
     }
 
@@ -90,7 +90,7 @@ class TopicRulesTest {
         Given given = Given.brokers(1);
         given.when(topic("a.b", 1, 1, Map.of()));
 
-        assertThat(given.refusal(topic("a_b", 1, 1, Map.of())))
+        assertThat(given.rejection(topic("a_b", 1, 1, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
     }
 
@@ -98,23 +98,23 @@ class TopicRulesTest {
     void numbersOutOfRangeAreRejectedWithTheLimit() {
         Given given = Given.brokers(2);
 
-        assertThat(given.refusal(topic("t", 0, 1, Map.of())))
+        assertThat(given.rejection(topic("t", 0, 1, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_PARTITIONS);
-        assertThat(given.refusal(topic("t", 10_001, 1, Map.of())))
+        assertThat(given.rejection(topic("t", 10_001, 1, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_PARTITIONS);
-        assertThat(given.refusal(topic("t", 1, 0, Map.of())))
+        assertThat(given.rejection(topic("t", 1, 0, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
-        assertThat(given.refusal(topic("t", 1, 3, Map.of())))
+        assertThat(given.rejection(topic("t", 1, 3, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
-        var refused = (Refused) given.when(topic("t", 1, 3, Map.of()));
-        assertThat(refused.rejected().message())
+        var rejected = (Rejected) given.when(topic("t", 1, 3, Map.of()));
+        assertThat(rejected.rejected().message())
                 .isEqualTo(
                         "replication factor 3 exceeds the number of brokers, 2: reduce it, or start more brokers");
     }
 
     @Test
     void creatingATopicRequiresAnActiveBroker() {
-        assertThat(Given.cluster().refusal(topic("t", 1, 1, Map.of())))
+        assertThat(Given.cluster().rejection(topic("t", 1, 1, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
     }
 
@@ -122,9 +122,9 @@ class TopicRulesTest {
     void gatewaysHoldNoPartitions() {
         Given given = Given.cluster().broker(1_000, null);
 
-        assertThat(given.refusal(topic("t", 1, 1, Map.of())))
+        assertThat(given.rejection(topic("t", 1, 1, Map.of())))
                 .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
-        assertThat(given.refusal(assigned("t", List.of(List.of(1_000)))))
+        assertThat(given.rejection(assigned("t", List.of(List.of(1_000)))))
                 .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
@@ -158,13 +158,13 @@ class TopicRulesTest {
     void anInvalidAssignmentIsRejected() {
         Given given = Given.brokers(2);
 
-        assertThat(given.refusal(assigned("t", List.of(List.of(1, 1)))))
+        assertThat(given.rejection(assigned("t", List.of(List.of(1, 1)))))
                 .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
-        assertThat(given.refusal(assigned("t", List.of(List.of(9)))))
+        assertThat(given.rejection(assigned("t", List.of(List.of(9)))))
                 .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
-        assertThat(given.refusal(assigned("t", List.of(List.of(1), List.of(1, 2)))))
+        assertThat(given.rejection(assigned("t", List.of(List.of(1), List.of(1, 2)))))
                 .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
-        assertThat(given.refusal(assigned("t", List.of(List.of()))))
+        assertThat(given.rejection(assigned("t", List.of(List.of()))))
                 .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
@@ -172,7 +172,7 @@ class TopicRulesTest {
     void anInvalidSettingPreventsTheCreation() {
         Given given = Given.brokers(1);
 
-        assertThat(given.refusal(topic("t", 1, 1, Map.of("segment.bytes", "512"))))
+        assertThat(given.rejection(topic("t", 1, 1, Map.of("segment.bytes", "512"))))
                 .isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(given.image.topic("t")).isNull();
     }
@@ -190,9 +190,9 @@ class TopicRulesTest {
         Given given = Given.brokers(1);
         given.when(topic("__consumer_offsets", 2, 1, Map.of()));
 
-        assertThat(given.refusal(new CreatePartitions("__consumer_offsets", 5, List.of())))
+        assertThat(given.rejection(new CreatePartitions("__consumer_offsets", 5, List.of())))
                 .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
-        assertThat(given.refusal(new DeleteTopic(given.image.topic("__consumer_offsets").id())))
+        assertThat(given.rejection(new DeleteTopic(given.image.topic("__consumer_offsets").id())))
                 .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
     }
 
@@ -205,15 +205,15 @@ class TopicRulesTest {
 
         assertThat(given.image.topic("t").partitions()).hasSize(5);
         assertThat(given.partition("t", 4).replicas()).hasSize(2);
-        assertThat(given.refusal(new CreatePartitions("t", 5, List.of())))
+        assertThat(given.rejection(new CreatePartitions("t", 5, List.of())))
                 .isEqualTo(ErrorCode.INVALID_PARTITIONS);
-        assertThat(given.refusal(new CreatePartitions("t", 4, List.of())))
+        assertThat(given.rejection(new CreatePartitions("t", 4, List.of())))
                 .isEqualTo(ErrorCode.INVALID_PARTITIONS);
-        assertThat(given.refusal(new CreatePartitions("t", 10_001, List.of())))
+        assertThat(given.rejection(new CreatePartitions("t", 10_001, List.of())))
                 .isEqualTo(ErrorCode.INVALID_PARTITIONS);
-        assertThat(given.refusal(new CreatePartitions("none", 2, List.of())))
+        assertThat(given.rejection(new CreatePartitions("none", 2, List.of())))
                 .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-        assertThat(given.refusal(new CreatePartitions("t", 7, List.of(List.of(1, 2)))))
+        assertThat(given.rejection(new CreatePartitions("t", 7, List.of(List.of(1, 2)))))
                 .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 

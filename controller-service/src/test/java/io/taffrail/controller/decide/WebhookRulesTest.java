@@ -55,9 +55,9 @@ class WebhookRulesTest {
         given.when(put(second, first));
 
         assertThat(given.when(put(second, first))).isEqualTo(new Accepted());
-        assertThat(given.refusal(put(webhook("billing", 3), first)))
+        assertThat(given.rejection(put(webhook("billing", 3), first)))
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
-        assertThat(given.refusal(put(first, null))).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(given.rejection(put(first, null))).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(
                         ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image)))
                                 .access()
@@ -70,24 +70,24 @@ class WebhookRulesTest {
     void theLevelIsLoweredOnlyWithoutWebhooksAndThenAllowsNone() {
         var lower = new UpdateFeature(FeatureRules.RULES, (short) 5, true);
         given.when(put(first, null));
-        assertThat(given.refusal(lower)).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
+        assertThat(given.rejection(lower)).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
 
         given.when(new ChangeAccess(new ChangeWebhook(first.id(), null, first.revision())));
 
         assertThat(given.when(lower)).isEqualTo(new Accepted());
-        assertThat(given.refusal(put(first, null))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(given.rejection(put(first, null))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 
     @Test
     void lagThresholdsAndUnderscoreHostsNeedLevel7() {
         var lower = new UpdateFeature(FeatureRules.RULES, (short) 6, true);
         MetadataImage empty = given.image;
-        assertThat(given.refusal(thresholds("a=5s"))).isEqualTo(ErrorCode.INVALID_CONFIG);
-        assertThat(given.refusal(thresholds("a=1,a=2"))).isEqualTo(ErrorCode.INVALID_CONFIG);
+        assertThat(given.rejection(thresholds("a=5s"))).isEqualTo(ErrorCode.INVALID_CONFIG);
+        assertThat(given.rejection(thresholds("a=1,a=2"))).isEqualTo(ErrorCode.INVALID_CONFIG);
         given.when(thresholds("a=b=1, *=2"));
         assertThat(AlertConfigs.lagMs(EffectiveConfigs.ofCluster(given.image)))
                 .isEqualTo(Map.of("a=b", 1L, "*", 2L));
-        assertThat(FeatureRules.objection(given.image, lower)).isPresent();
+        assertThat(FeatureRules.rejection(given.image, lower)).isPresent();
 
         given.image = empty;
         given.when(
@@ -101,11 +101,11 @@ class WebhookRulesTest {
                                 7,
                                 first.secrets()),
                         null));
-        assertThat(FeatureRules.objection(given.image, lower)).isPresent();
+        assertThat(FeatureRules.rejection(given.image, lower)).isPresent();
 
         given.image = empty;
         assertThat(given.when(lower)).isEqualTo(new Accepted());
-        assertThat(FeatureRules.objection(given.image, thresholds("a=1"))).isPresent();
+        assertThat(FeatureRules.rejection(given.image, thresholds("a=1"))).isPresent();
     }
 
     private static AlterConfigs thresholds(String value) {
@@ -121,7 +121,7 @@ class WebhookRulesTest {
             given.when(put(webhook("w" + i, 1), null));
         }
 
-        assertThat(given.refusal(put(first, null))).isEqualTo(ErrorCode.POLICY_VIOLATION);
+        assertThat(given.rejection(put(first, null))).isEqualTo(ErrorCode.POLICY_VIOLATION);
     }
 
     @Test

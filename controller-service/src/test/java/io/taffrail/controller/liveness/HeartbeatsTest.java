@@ -45,21 +45,21 @@ class HeartbeatsTest {
                 new ControllerCommand.RegisterNode(
                         1, "", new UUID(0, 2), List.of(), null, List.of(new UUID(3, 3)));
         heartbeats.begin(alive, 0);
-        assertThat(heartbeats.objection(alive, clone, -1, 10))
+        assertThat(heartbeats.rejection(alive, clone, -1, 10))
                 .as("a restart together with the controller")
                 .isEmpty();
 
-        heartbeats.heard(1, EPOCH, "connection", 100);
-        assertThat(heartbeats.objection(alive, clone, -1, 500).orElseThrow().rejected().reason())
+        heartbeats.onHeartbeat(1, EPOCH, "connection", 100);
+        assertThat(heartbeats.rejection(alive, clone, -1, 500).orElseThrow().rejected().reason())
                 .isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
-        assertThat(heartbeats.objection(alive, clone, -1, 2_100))
+        assertThat(heartbeats.rejection(alive, clone, -1, 2_100))
                 .as("after a power loss")
                 .isEmpty();
         heartbeats.closed(alive, 1, "connection", 1_200);
-        assertThat(heartbeats.objection(alive, clone, -1, 500)).as("after a kill").isEmpty();
+        assertThat(heartbeats.rejection(alive, clone, -1, 500)).as("after a kill").isEmpty();
         assertThat(
                         heartbeats
-                                .objection(alive, clone, EPOCH - 1, 500)
+                                .rejection(alive, clone, EPOCH - 1, 500)
                                 .orElseThrow()
                                 .rejected()
                                 .reason())
@@ -68,48 +68,50 @@ class HeartbeatsTest {
 
     @Test
     void aNodeThatHasCaughtUpWithItsRegistrationMayServe() {
-        assertThat(Heartbeats.wish(fenced, new Heartbeat(1, EPOCH, EPOCH, false, false)))
+        assertThat(Heartbeats.commandFor(fenced, new Heartbeat(1, EPOCH, EPOCH, false, false)))
                 .contains(new UnfenceNode(1, EPOCH));
-        assertThat(Heartbeats.wish(fenced, new Heartbeat(1, EPOCH, EPOCH - 1, false, false)))
+        assertThat(Heartbeats.commandFor(fenced, new Heartbeat(1, EPOCH, EPOCH - 1, false, false)))
                 .as("it does not know yet that it is registered")
                 .isEmpty();
-        assertThat(Heartbeats.wish(fenced, new Heartbeat(1, EPOCH, EPOCH, true, false)))
+        assertThat(Heartbeats.commandFor(fenced, new Heartbeat(1, EPOCH, EPOCH, true, false)))
                 .as("it does not want to")
                 .isEmpty();
     }
 
     @Test
     void aNodeMayRequestFencingOrShutdown() {
-        assertThat(Heartbeats.wish(alive, new Heartbeat(1, EPOCH, 9, true, false)))
+        assertThat(Heartbeats.commandFor(alive, new Heartbeat(1, EPOCH, 9, true, false)))
                 .contains(new FenceNode(1, EPOCH));
-        assertThat(Heartbeats.wish(alive, new Heartbeat(1, EPOCH, 9, false, true)))
+        assertThat(Heartbeats.commandFor(alive, new Heartbeat(1, EPOCH, 9, false, true)))
                 .contains(new BeginShutdown(1, EPOCH));
-        assertThat(Heartbeats.wish(alive, new Heartbeat(1, EPOCH, 9, false, false))).isEmpty();
+        assertThat(Heartbeats.commandFor(alive, new Heartbeat(1, EPOCH, 9, false, false)))
+                .isEmpty();
     }
 
     @Test
     void heartbeatsOfAnEarlierRegistrationAreIgnored() {
-        assertThat(Heartbeats.wish(fenced, new Heartbeat(1, EPOCH - 1, 9, false, false))).isEmpty();
-        heartbeats.heard(1, EPOCH - 1, "connection", 1_000);
-        assertThat(heartbeats.overdue(alive, 1_001)).contains(new FenceNode(1, EPOCH));
+        assertThat(Heartbeats.commandFor(fenced, new Heartbeat(1, EPOCH - 1, 9, false, false)))
+                .isEmpty();
+        heartbeats.onHeartbeat(1, EPOCH - 1, "connection", 1_000);
+        assertThat(heartbeats.expired(alive, 1_001)).contains(new FenceNode(1, EPOCH));
     }
 
     @Test
     void aSilentNodeIsFencedAfterTheSessionTimeoutAndNotBefore() {
-        heartbeats.heard(1, EPOCH, "connection", 1_000);
+        heartbeats.onHeartbeat(1, EPOCH, "connection", 1_000);
 
-        assertThat(heartbeats.overdue(alive, 2_999)).isEmpty();
-        assertThat(heartbeats.overdue(alive, 3_000)).containsExactly(new FenceNode(1, EPOCH));
+        assertThat(heartbeats.expired(alive, 2_999)).isEmpty();
+        assertThat(heartbeats.expired(alive, 3_000)).containsExactly(new FenceNode(1, EPOCH));
     }
 
     @Test
     void aNodeThatIsFencedAlreadyIsNotFencedAgain() {
-        assertThat(heartbeats.overdue(alive.evolve(new NodeFenced(1, EPOCH), 7), 9_000)).isEmpty();
+        assertThat(heartbeats.expired(alive.evolve(new NodeFenced(1, EPOCH), 7), 9_000)).isEmpty();
     }
 
     @Test
     void aClosedConnectionCountsAsATimeout() {
-        heartbeats.heard(1, EPOCH, "connection", 1_000);
+        heartbeats.onHeartbeat(1, EPOCH, "connection", 1_000);
 
         assertThat(heartbeats.closed(alive, 1, "connection", 1_200))
                 .contains(new FenceNode(1, EPOCH));
@@ -117,30 +119,30 @@ class HeartbeatsTest {
 
     @Test
     void anOldConnectionThatClosesLateFencesNoNode() {
-        assertThat(heartbeats.heard(1, EPOCH, "old", 1_000)).isTrue();
-        assertThat(heartbeats.heard(1, EPOCH, "old", 1_100)).isFalse();
-        assertThat(heartbeats.heard(1, EPOCH, "new", 1_200)).isTrue();
+        assertThat(heartbeats.onHeartbeat(1, EPOCH, "old", 1_000)).isTrue();
+        assertThat(heartbeats.onHeartbeat(1, EPOCH, "old", 1_100)).isFalse();
+        assertThat(heartbeats.onHeartbeat(1, EPOCH, "new", 1_200)).isTrue();
 
         assertThat(heartbeats.closed(alive, 1, "old", 1_200)).isEmpty();
-        assertThat(heartbeats.overdue(alive, 1_300)).isEmpty();
+        assertThat(heartbeats.expired(alive, 1_300)).isEmpty();
     }
 
     @Test
     void aPauseOfTheControllerCountsAgainstNoNode() {
-        heartbeats.heard(1, EPOCH, "connection", 1_000);
+        heartbeats.onHeartbeat(1, EPOCH, "connection", 1_000);
 
         heartbeats.resumed(1_800, 3_200);
 
         assertThat(heartbeats.closed(alive, 1, "connection", 3_210)).isEmpty();
-        assertThat(heartbeats.overdue(alive, 4_799)).isEmpty();
-        assertThat(heartbeats.overdue(alive, 4_800)).hasSize(1);
+        assertThat(heartbeats.expired(alive, 4_799)).isEmpty();
+        assertThat(heartbeats.expired(alive, 4_800)).hasSize(1);
     }
 
     @Test
     void aNewLeaderGivesEveryNodeAFullSession() {
         heartbeats.begin(alive, 50_000);
 
-        assertThat(heartbeats.overdue(alive, 51_999)).isEmpty();
-        assertThat(heartbeats.overdue(alive, 52_000)).hasSize(1);
+        assertThat(heartbeats.expired(alive, 51_999)).isEmpty();
+        assertThat(heartbeats.expired(alive, 52_000)).hasSize(1);
     }
 }

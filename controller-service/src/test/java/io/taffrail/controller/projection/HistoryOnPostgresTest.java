@@ -38,7 +38,7 @@ class HistoryOnPostgresTest extends HistoryTableTest {
     void metadataChangesAreWrittenToPostgres() throws Exception {
         try (HikariDataSource source = open();
                 var log = new LocalMetadataLog(Clock.system(), 1)) {
-            List<Change> changes = new ArrayList<>();
+            List<ProjectionUpdate> changes = new ArrayList<>();
             log.listen(new Recorder(changes));
             log.start();
             log.propose(new CreateCluster(), "User:ann").get();
@@ -59,11 +59,11 @@ class HistoryOnPostgresTest extends HistoryTableTest {
         }
     }
 
-    private record Recorder(List<Change> changes) implements MetadataLog.Listener {
+    private record Recorder(List<ProjectionUpdate> changes) implements MetadataLog.Listener {
 
         @Override
         public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
-            changes.add(new Change.Applied(entry, before, after));
+            changes.add(new ProjectionUpdate.Applied(entry, before, after));
         }
 
         @Override

@@ -192,7 +192,7 @@ class ProjectionTest {
     void anImageAloneFillsTheTablesAndTheHistoryRecordsAGap() {
         ask(new CreateTopic("orders", 4, 1, List.of(), Map.of()));
 
-        writer.write(List.of(new Change.Replaced(log.image())), 77);
+        writer.write(List.of(new ProjectionUpdate.Replaced(log.image())), 77);
 
         assertThat(count("select count(*) from partition_view")).isEqualTo(4);
         assertThat(texts("select kind || time_ms from history_event"))
@@ -306,13 +306,13 @@ class ProjectionTest {
     void aTailerThatIsOverrunCatchesUpFromTheImage() throws Exception {
         var tailer = new ProjectionTailer(writer, Clock.system(), 3);
         recorder.changes.forEach(change -> {
-            if (change instanceof Change.Applied a) {
+            if (change instanceof ProjectionUpdate.Applied a) {
                 tailer.onApplied(a.entry(), a.before(), a.after());
             }
         });
         for (int i = 0; i < 10; i++) {
             ask(new CreateTopic("t" + i, 1, 1, List.of(), Map.of()));
-            Change.Applied last = (Change.Applied) recorder.changes.getLast();
+            ProjectionUpdate.Applied last = (ProjectionUpdate.Applied) recorder.changes.getLast();
             tailer.onApplied(last.entry(), last.before(), last.after());
         }
         tailer.start();
@@ -338,11 +338,11 @@ class ProjectionTest {
     }
 
     private static final class Recorder implements MetadataLog.Listener {
-        final List<Change> changes = new ArrayList<>();
+        final List<ProjectionUpdate> changes = new ArrayList<>();
 
         @Override
         public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
-            changes.add(new Change.Applied(entry, before, after));
+            changes.add(new ProjectionUpdate.Applied(entry, before, after));
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.taffrail.controller.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ class AwayForLongTest {
         for (int i = 0; i < LARGE_COMMANDS; i++) {
             var tooLong = new CreateTopic("x".repeat(LARGE_BYTES), 1, 1, List.of(), Map.of());
             assertThat(ThreeControllers.ask(controllers.leader(), tooLong))
-                    .isInstanceOf(Refused.class);
+                    .isInstanceOf(Rejected.class);
         }
         for (int i = 0; i < TOPICS; i++) {
             controllers.createTopic("t" + i);

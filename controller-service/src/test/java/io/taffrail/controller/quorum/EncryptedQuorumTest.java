@@ -110,10 +110,10 @@ class EncryptedQuorumTest {
             List<QuorumConfig.Peer> others = List.of(controllers.peer(1));
 
             try (var stranger = new PeerProbe(others, null)) {
-                assertThat(stranger.ask(1)).isInstanceOf(PeerProbe.Silent.class);
+                assertThat(stranger.probe(1)).isInstanceOf(PeerProbe.Unavailable.class);
             }
             try (var controller = new PeerProbe(others, keys)) {
-                assertThat(controller.ask(1)).isInstanceOf(PeerProbe.Established.class);
+                assertThat(controller.probe(1)).isInstanceOf(PeerProbe.Established.class);
             }
         }
     }
@@ -121,7 +121,7 @@ class EncryptedQuorumTest {
     @Test
     void plaintextIsDisabledOnceNoPeerUsesIt() throws IOException {
         Path marker = Files.createFile(directory.resolve("changes-over"));
-        var changeOver = new ChangeOver(keys(false), Duration.ofMillis(10));
+        var changeOver = new QuorumTlsTransition(keys(false), Duration.ofMillis(10));
 
         changeOver.endWhenQuiet(marker);
 

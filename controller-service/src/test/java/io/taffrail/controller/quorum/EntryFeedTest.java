@@ -60,7 +60,7 @@ class EntryFeedTest {
 
     @Test
     void aWaiterIsNotifiedOnceWhenAnEntryArrives() {
-        feed.ring(0, rings::incrementAndGet);
+        feed.notifyAfter(0, rings::incrementAndGet);
         assertThat(rings).hasValue(0);
         feed.onApplied(
                 new MetadataEntry(1, 0, "p", List.of()), MetadataImage.EMPTY, MetadataImage.EMPTY);
@@ -76,14 +76,14 @@ class EntryFeedTest {
     void aWaiterThatIsAlreadyBehindIsNotifiedImmediately() {
         apply(1, 1);
 
-        feed.ring(0, rings::incrementAndGet);
+        feed.notifyAfter(0, rings::incrementAndGet);
 
         assertThat(rings).hasValue(1);
     }
 
     @Test
     void aCancelledWaiterIsNotNotified() {
-        long ticket = feed.ring(0, rings::incrementAndGet);
+        long ticket = feed.notifyAfter(0, rings::incrementAndGet);
         feed.stopWaiting(ticket);
 
         apply(1, 1);
@@ -93,7 +93,7 @@ class EntryFeedTest {
 
     @Test
     void aLeaderChangeNotifiesAllWaiters() {
-        feed.ring(0, rings::incrementAndGet);
+        feed.notifyAfter(0, rings::incrementAndGet);
 
         feed.onLeadership(false);
 

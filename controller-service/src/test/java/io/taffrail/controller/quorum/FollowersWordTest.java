@@ -70,10 +70,10 @@ class FollowersWordTest {
         CompletableFuture<AppendEntriesReplyProto> again = follower.appendEntriesAsync(upTo(9));
 
         assertThat(first.get(10, TimeUnit.SECONDS).getMatchIndex()).isEqualTo(4);
-        AppendEntriesReplyProto answer = again.get(10, TimeUnit.SECONDS);
-        assertThat(answer.getResult()).isEqualTo(AppendResult.SUCCESS);
+        AppendEntriesReplyProto response = again.get(10, TimeUnit.SECONDS);
+        assertThat(response.getResult()).isEqualTo(AppendResult.SUCCESS);
         assertThat(follower.getDivision(RatisNames.GROUP).getRaftLog().getFlushIndex())
-                .isEqualTo(answer.getMatchIndex());
+                .isEqualTo(response.getMatchIndex());
     }
 
     private AppendEntriesRequestProto upTo(long last) {

@@ -2,8 +2,8 @@ package io.taffrail.controller.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.controller.quorum.LaggingVoters.Answer;
 import io.taffrail.controller.quorum.LaggingVoters.Finding;
+import io.taffrail.controller.quorum.LaggingVoters.VoterResponse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,48 +19,49 @@ class LaggingVotersTest {
 
     @Test
     void aVoterWithAtLeastItsCountedEntriesIsNotLagging() {
-        assertThat(look(answer(2, 50, 50), answer(3, 50, 51))).isEmpty();
-        assertThat(look(answer(2, 60, 60), answer(3, 60, 61))).isEmpty();
+        assertThat(look(response(2, 50, 50), response(3, 50, 51))).isEmpty();
+        assertThat(look(response(2, 60, 60), response(3, 60, 61))).isEmpty();
     }
 
     @Test
     void aVoterWithFewerEntriesIsLaggingOnlyAtTheSecondCheck() {
-        assertThat(look(answer(2, 50, 8), whole(3))).isEmpty();
+        assertThat(look(response(2, 50, 8), whole(3))).isEmpty();
 
-        Finding finding = look(answer(2, 50, 9), whole(3)).orElseThrow();
+        Finding finding = look(response(2, 50, 9), whole(3)).orElseThrow();
 
-        assertThat(finding.voters()).containsExactly(answer(2, 50, 9));
+        assertThat(finding.voters()).containsExactly(response(2, 50, 9));
     }
 
     @Test
     void aVoterThatCaughtUpInBetweenNeedsAnotherCheck() {
-        look(answer(2, 50, 8));
-        look(answer(2, 50, 50));
+        look(response(2, 50, 8));
+        look(response(2, 50, 50));
 
-        assertThat(look(answer(2, 60, 50))).isEmpty();
-        assertThat(look(answer(2, 60, 50))).isPresent();
+        assertThat(look(response(2, 60, 50))).isEmpty();
+        assertThat(look(response(2, 60, 50))).isPresent();
     }
 
     @Test
     void aVoterThatWasSilentInBetweenNeedsAnotherCheck() {
-        look(answer(2, 50, 8));
+        look(response(2, 50, 8));
         look();
 
-        assertThat(look(answer(2, 50, 8))).isEmpty();
-        assertThat(look(answer(2, 50, 8))).isPresent();
+        assertThat(look(response(2, 50, 8))).isEmpty();
+        assertThat(look(response(2, 50, 8))).isPresent();
     }
 
     @Test
     void anObservationFromAnotherTermDoesNotCount() {
-        shortVoters.look(TERM - 1, List.of(answer(2, 50, 8)), 0);
+        shortVoters.check(TERM - 1, List.of(response(2, 50, 8)), 0);
 
-        assertThat(look(answer(2, 50, 8))).isEmpty();
-        assertThat(look(answer(2, 50, 8))).isPresent();
+        assertThat(look(response(2, 50, 8))).isEmpty();
+        assertThat(look(response(2, 50, 8))).isPresent();
     }
 
     @Test
     void aVoterWithAConflictingEntryIsLaggingAlthoughItsLogIsLonger() {
-        var ofTheLeaderBefore = new Answer(2, new LogEnd(TERM, 50), new LogEnd(TERM - 1, 70));
+        var ofTheLeaderBefore =
+                new VoterResponse(2, new LogEnd(TERM, 50), new LogEnd(TERM - 1, 70));
         look(ofTheLeaderBefore);
 
         assertThat(look(ofTheLeaderBefore)).isPresent();
@@ -68,7 +69,7 @@ class LaggingVotersTest {
 
     @Test
     void aTermThatIsNoLongerKnownCountsAgainstNoVoter() {
-        var countedInASnapshot = new Answer(2, new LogEnd(0, 50), new LogEnd(TERM - 1, 50));
+        var countedInASnapshot = new VoterResponse(2, new LogEnd(0, 50), new LogEnd(TERM - 1, 50));
         look(countedInASnapshot);
 
         assertThat(look(countedInASnapshot)).isEmpty();
@@ -76,7 +77,7 @@ class LaggingVotersTest {
 
     @Test
     void anEmptyLogIsLagging() {
-        var empty = new Answer(2, new LogEnd(TERM, 0), new LogEnd(0, -1));
+        var empty = new VoterResponse(2, new LogEnd(TERM, 0), new LogEnd(0, -1));
         look(empty);
 
         assertThat(look(empty)).isPresent();
@@ -84,48 +85,48 @@ class LaggingVotersTest {
 
     @Test
     void aVoterThatRespondedAndIsCaughtUpMayLeadNext() {
-        look(answer(2, 50, 8), whole(3), whole(4), whole(5));
+        look(response(2, 50, 8), whole(3), whole(4), whole(5));
 
-        Finding finding = look(answer(2, 50, 8), whole(3), answer(4, 50, 49)).orElseThrow();
+        Finding finding = look(response(2, 50, 8), whole(3), response(4, 50, 49)).orElseThrow();
 
-        assertThat(finding.voters()).extracting(Answer::id).containsExactly(2);
+        assertThat(finding.voters()).extracting(VoterResponse::id).containsExactly(2);
         assertThat(finding.successors()).containsExactly(3);
     }
 
     @Test
     void thereIsNoSuccessorIfAllVotersAreLagging() {
-        look(answer(2, 50, 8), answer(3, 50, 8));
+        look(response(2, 50, 8), response(3, 50, 8));
 
-        Finding finding = look(answer(2, 50, 8), answer(3, 50, 8)).orElseThrow();
+        Finding finding = look(response(2, 50, 8), response(3, 50, 8)).orElseThrow();
 
-        assertThat(finding.voters()).extracting(Answer::id).containsExactly(2, 3);
+        assertThat(finding.voters()).extracting(VoterResponse::id).containsExactly(2, 3);
         assertThat(finding.successors()).isEmpty();
     }
 
     @Test
     void aFindingIsReportedAtMostOnceAMinute() {
-        look(answer(2, 50, 8));
-        assertThat(look(answer(2, 50, 8))).isPresent();
+        look(response(2, 50, 8));
+        assertThat(look(response(2, 50, 8))).isPresent();
         long againMs = nowMs - EVERY_MS + LaggingVoters.PAUSE_MS;
 
         while (nowMs < againMs) {
-            assertThat(look(answer(2, 50, 8))).isEmpty();
+            assertThat(look(response(2, 50, 8))).isEmpty();
         }
 
-        assertThat(look(answer(2, 50, 8))).isPresent();
+        assertThat(look(response(2, 50, 8))).isPresent();
     }
 
-    private Optional<Finding> look(Answer... answers) {
-        Optional<Finding> finding = shortVoters.look(TERM, List.of(answers), nowMs);
+    private Optional<Finding> look(VoterResponse... responses) {
+        Optional<Finding> finding = shortVoters.check(TERM, List.of(responses), nowMs);
         nowMs += EVERY_MS;
         return finding;
     }
 
-    private static Answer answer(int id, long counted, long has) {
-        return new Answer(id, new LogEnd(TERM, counted), new LogEnd(TERM, has));
+    private static VoterResponse response(int id, long counted, long has) {
+        return new VoterResponse(id, new LogEnd(TERM, counted), new LogEnd(TERM, has));
     }
 
-    private static Answer whole(int id) {
-        return answer(id, 50, 50);
+    private static VoterResponse whole(int id) {
+        return response(id, 50, 50);
     }
 }

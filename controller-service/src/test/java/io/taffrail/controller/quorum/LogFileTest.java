@@ -22,10 +22,10 @@ class LogFileTest {
 
     @Test
     void aFileOfEntriesAndZerosIsIntact() {
-        assertThat(LogFile.of(file(entry(10), entry(3_000), entry(1)))).matches(LogFile::isWhole);
-        assertThat(LogFile.of(file())).matches(LogFile::isWhole);
-        assertThat(LogFile.of(new byte[0])).matches(LogFile::isWhole);
-        assertThat(LogFile.of(new byte[FILE_BYTES])).matches(LogFile::isWhole);
+        assertThat(LogFile.of(file(entry(10), entry(3_000), entry(1)))).matches(LogFile::isValid);
+        assertThat(LogFile.of(file())).matches(LogFile::isValid);
+        assertThat(LogFile.of(new byte[0])).matches(LogFile::isValid);
+        assertThat(LogFile.of(new byte[FILE_BYTES])).matches(LogFile::isValid);
     }
 
     @Test
@@ -50,8 +50,8 @@ class LogFileTest {
                     }
                 }
                 LogFile file = LogFile.of(torn);
-                if (!file.isWhole()) {
-                    assertThat(file.wholeBytes()).isEqualTo(before.length);
+                if (!file.isValid()) {
+                    assertThat(file.validBytes()).isEqualTo(before.length);
                     assertThat(file.isTorn())
                             .as("%d bytes, missing %s", bytes, Integer.toBinaryString(missing))
                             .isTrue();
@@ -69,9 +69,9 @@ class LogFileTest {
             int at = chance.nextInt(end);
             damaged[at] ^= (byte) (1 << chance.nextInt(8));
             LogFile file = LogFile.of(damaged);
-            assertThat(file.isWhole()).as("byte %d", at).isFalse();
+            assertThat(file.isValid()).as("byte %d", at).isFalse();
             assertThat(file.isTorn()).as("byte %d", at).isFalse();
-            assertThat(file.wholeBytes()).isLessThanOrEqualTo(at);
+            assertThat(file.validBytes()).isLessThanOrEqualTo(at);
         }
     }
 
@@ -81,7 +81,7 @@ class LogFileTest {
         byte[] file = padded(concat(first, entry(10)));
         Arrays.fill(file, SECTOR_BYTES, 2 * SECTOR_BYTES, (byte) 0);
 
-        assertThat(LogFile.of(file).isWhole()).isFalse();
+        assertThat(LogFile.of(file).isValid()).isFalse();
         assertThat(LogFile.of(file).isTorn()).isFalse();
     }
 
@@ -92,7 +92,7 @@ class LogFileTest {
         Arrays.fill(file, end, end + 4, (byte) 0xFF);
         file[end + 4] = 7;
 
-        assertThat(LogFile.of(file).wholeBytes()).isEqualTo(end);
+        assertThat(LogFile.of(file).validBytes()).isEqualTo(end);
     }
 
     private byte[] file(byte[]... entries) {

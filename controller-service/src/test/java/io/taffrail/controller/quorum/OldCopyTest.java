@@ -3,7 +3,7 @@ package io.taffrail.controller.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.controller.command.CommandReply.TopicMade;
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ class OldCopyTest {
                 .until(() -> {
                     var command = new CreateTopic(name, 2, 1, List.of(), Map.of());
                     RatisMetadataLog leader = controllers.leader();
-                    return ThreeControllers.ask(leader, command) instanceof TopicMade
+                    return ThreeControllers.ask(leader, command) instanceof CreatedTopic
                             || leader.image().topic(name) != null;
                 });
     }

@@ -3,8 +3,8 @@ package io.taffrail.controller.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
-import io.taffrail.controller.command.CommandReply.TopicMade;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
@@ -131,7 +131,7 @@ class RatisCrashTest {
                 var reply =
                         log.propose(new CreateTopic(name, 1, 1, List.of(), Map.of()), "test")
                                 .join();
-                if (!(reply instanceof TopicMade)) {
+                if (!(reply instanceof CreatedTopic)) {
                     throw new IllegalStateException(name + ": " + reply);
                 }
                 System.out.println("ack " + name);

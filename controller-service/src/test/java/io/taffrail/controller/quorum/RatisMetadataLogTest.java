@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.controller.command.CommandReply;
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
-import io.taffrail.controller.command.CommandReply.Refused;
-import io.taffrail.controller.command.CommandReply.TopicMade;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
@@ -116,8 +116,9 @@ class RatisMetadataLogTest {
 
         CommandReply reply = ask(log, new CreateTopic("orders", 1, 1, List.of(), Map.of()));
 
-        assertThat(reply).isInstanceOf(Refused.class);
-        assertThat(((Refused) reply).rejected().reason()).isEqualTo(ErrorCode.TOPIC_ALREADY_EXISTS);
+        assertThat(reply).isInstanceOf(Rejected.class);
+        assertThat(((Rejected) reply).rejected().reason())
+                .isEqualTo(ErrorCode.TOPIC_ALREADY_EXISTS);
         assertThat(log.image().topics()).hasSize(1);
     }
 
@@ -136,9 +137,9 @@ class RatisMetadataLogTest {
         await().atMost(Duration.ofSeconds(10))
                 .until(() -> logs.stream().allMatch(l -> l.image().topic("orders") != null));
         assertThat(logs.stream().map(l -> l.image().topic("orders").id()).distinct()).hasSize(1);
-        Refused refused = (Refused) ask(follower, new CreateCluster());
-        assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.NOT_CONTROLLER);
-        assertThat(refused.rejected().message()).contains("send the request to controller");
+        Rejected rejected = (Rejected) ask(follower, new CreateCluster());
+        assertThat(rejected.rejected().reason()).isEqualTo(ErrorCode.NOT_CONTROLLER);
+        assertThat(rejected.rejected().message()).contains("send the request to controller");
 
         await().atMost(Duration.ofSeconds(10))
                 .untilAsserted(() ->
@@ -248,7 +249,7 @@ class RatisMetadataLogTest {
 
     private static void makeTopicOnly(MetadataLog log, String name) throws Exception {
         assertThat(ask(log, new CreateTopic(name, 2, 1, List.of(), Map.of())))
-                .isInstanceOf(TopicMade.class);
+                .isInstanceOf(CreatedTopic.class);
     }
 
     private static CommandReply ask(MetadataLog log, ControllerCommand command) throws Exception {

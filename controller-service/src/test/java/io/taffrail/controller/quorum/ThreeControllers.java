@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.controller.command.CommandReply;
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
-import io.taffrail.controller.command.CommandReply.TopicMade;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
@@ -203,7 +203,7 @@ final class ThreeControllers implements AutoCloseable {
 
     void createTopic(String name) throws Exception {
         assertThat(ask(leader(), new CreateTopic(name, 2, 1, List.of(), Map.of())))
-                .isInstanceOf(TopicMade.class);
+                .isInstanceOf(CreatedTopic.class);
     }
 
     static CommandReply ask(MetadataLog log, ControllerCommand command) throws Exception {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.controller.command.CommandReply.CreatedTopic;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
-import io.taffrail.controller.command.CommandReply.TopicMade;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
@@ -105,8 +105,8 @@ class TornLogTest {
             var admitted = (NodeAdmitted) log.propose(node, "test").join();
             log.propose(new UnfenceNode(0, admitted.epoch()), "test").join();
             create(log, "acknowledged");
-            var refused = Map.of("no-such-setting", MANY_BYTES);
-            log.propose(new CreateTopic("refused", 1, 1, List.of(), refused), "test").join();
+            var rejected = Map.of("no-such-setting", MANY_BYTES);
+            log.propose(new CreateTopic("refused", 1, 1, List.of(), rejected), "test").join();
             copy(metadata, left);
         }
         return left;
@@ -114,7 +114,7 @@ class TornLogTest {
 
     private static void create(RatisMetadataLog log, String name) {
         assertThat(log.propose(new CreateTopic(name, 1, 1, List.of(), Map.of()), "test").join())
-                .isInstanceOf(TopicMade.class);
+                .isInstanceOf(CreatedTopic.class);
     }
 
     private static RatisMetadataLog open(Path metadata) throws IOException {

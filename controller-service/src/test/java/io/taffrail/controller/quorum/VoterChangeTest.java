@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
-import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -168,7 +168,7 @@ class VoterChangeTest {
             controllers.stop(stopped);
 
             for (int live : List.of(controllers.leaderId(), controllers.follower())) {
-                var rejected = (Refused) change(controllers, new VoterChange.Remove(live));
+                var rejected = (Rejected) change(controllers, new VoterChange.Remove(live));
                 assertThat(rejected.rejected().reason()).isEqualTo(ErrorCode.INVALID_REQUEST);
                 assertThat(rejected.rejected().message()).contains("a majority is 2");
             }
@@ -186,7 +186,8 @@ class VoterChangeTest {
             QuorumConfig.Peer voter = controllers.peer(controllers.follower());
             var alias = new QuorumConfig.Peer(4, voter.host(), voter.port());
 
-            assertThat(change(controllers, new VoterChange.Add(alias))).isInstanceOf(Refused.class);
+            assertThat(change(controllers, new VoterChange.Add(alias)))
+                    .isInstanceOf(Rejected.class);
 
             controllers.awaitVoters(1, 2, 3);
         }
@@ -252,6 +253,6 @@ class VoterChangeTest {
     }
 
     private static ErrorCode reason(CommandReply reply) {
-        return ((Refused) reply).rejected().reason();
+        return ((Rejected) reply).rejected().reason();
     }
 }

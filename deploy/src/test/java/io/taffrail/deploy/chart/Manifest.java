@@ -22,6 +22,7 @@ record Manifest(Map<?, ?> fields) {
 
     /**
      * A field, or null.
+     *
      * @param path map keys, and for lists the index or the {@code name} of an entry
      */
     @Nullable Object at(Object... path) {

@@ -46,10 +46,10 @@ class ComposeFileTest {
                         "prometheus");
         services.forEach((name, service) -> {
             boolean isWatching = name.equals("grafana") || name.equals("prometheus");
-            List<String> asked = name.equals("connect") ? List.of("connect") : null;
+            List<String> requested = name.equals("connect") ? List.of("connect") : null;
             assertThat(service.get("profiles"))
                     .as(name)
-                    .isEqualTo(isWatching ? List.of("observability") : asked);
+                    .isEqualTo(isWatching ? List.of("observability") : requested);
         });
     }
 

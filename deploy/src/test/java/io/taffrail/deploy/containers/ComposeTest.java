@@ -227,7 +227,7 @@ class ComposeTest {
     private static String post(int port, String record) throws IOException, InterruptedException {
         URI records = URI.create("http://" + ADDRESS + ":" + port + "/topics/orders/records");
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     client.send(
                             HttpRequest.newBuilder(records)
                                     .timeout(Duration.ofSeconds(60))
@@ -235,8 +235,8 @@ class ComposeTest {
                                     .POST(BodyPublishers.ofString(record))
                                     .build(),
                             BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-            return answer.body();
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+            return response.body();
         }
     }
 

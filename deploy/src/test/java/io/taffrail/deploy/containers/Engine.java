@@ -43,6 +43,7 @@ final class Engine {
 
     /**
      * The engine with all four images, built from the output of `./taffrail build`.
+     *
      * @throws TestAbortedException if there is no engine, with the reason
      */
     static synchronized Engine withImages() throws IOException, InterruptedException {

@@ -25,15 +25,16 @@ class CollectorTest {
         "'', -Xlog:gc -XX:+UseG1GC, G1"
     })
     void aNodeGetsOneCollectorThatSuitsItsHeap(
-            String heap, String options, String collector, @TempDir Path folder) throws Exception {
-        Files.writeString(folder.resolve("node.jars"), "a.jar\n");
+            String heap, String options, String collector, @TempDir Path directory)
+            throws Exception {
+        Files.writeString(directory.resolve("node.jars"), "a.jar\n");
         Shell started =
                 Shell.run(
                         Map.of(
                                 "JAVA_HOME",
-                                FakeJava.make(folder.resolve("jre"), "25.0.1").home().toString(),
+                                FakeJava.make(directory.resolve("jre"), "25.0.1").home().toString(),
                                 "lib",
-                                folder.toString(),
+                                directory.toString(),
                                 "scripts",
                                 "deploy/launcher",
                                 "TAFFRAIL_HEAP",

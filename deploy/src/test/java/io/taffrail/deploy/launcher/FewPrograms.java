@@ -37,11 +37,11 @@ public final class FewPrograms {
 
     private FewPrograms() {}
 
-    private static String linked(Path folder) {
+    private static String linked(Path directory) {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             for (String program : NEEDED) {
-                Path link = folder.resolve(program);
+                Path link = directory.resolve(program);
                 Path file = Path.of("/usr/bin", program);
                 if (Files.exists(file) && !Files.exists(link)) {
                     Files.createSymbolicLink(link, file);
@@ -50,6 +50,6 @@ public final class FewPrograms {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return folder.toString();
+        return directory.toString();
     }
 }

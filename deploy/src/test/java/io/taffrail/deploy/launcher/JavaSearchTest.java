@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which Java the launcher selects, and its message if none is suitable. */
 class JavaSearchTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     /** Searches JAVA_HOME, PATH, and then these directories instead of the system's. */
     private Shell find(String javaHome, String path, String program)
@@ -24,11 +24,11 @@ class JavaSearchTest {
                 "/bin/sh",
                 "-c",
                 ". deploy/launcher/java.sh; java_directories() { printf '%%s\\n' %s/jvm/*; }; find_java %s && echo $JAVA_HOME"
-                        .formatted(folder, program));
+                        .formatted(directory, program));
     }
 
     private String java(String name, String version) throws IOException {
-        return FakeJava.make(folder.resolve(name), version).home().toString();
+        return FakeJava.make(directory.resolve(name), version).home().toString();
     }
 
     @Test

@@ -21,7 +21,7 @@ class StartCacheTest {
 
     private static final String USED = "-XX:AOTCache=";
 
-    @TempDir Path folder;
+    @TempDir Path directory;
     private Path installed;
     private Path cache;
     private FakeJava java;
@@ -29,7 +29,7 @@ class StartCacheTest {
 
     @BeforeEach
     void install() throws IOException {
-        installed = folder.resolve("with space/taffrail");
+        installed = directory.resolve("with space/taffrail");
         cache = Files.createDirectories(installed.resolve("cache"));
         Path lib = installed.resolve("lib");
         Path launcher = Files.createDirectories(lib.resolve("launcher"));
@@ -44,7 +44,7 @@ class StartCacheTest {
         Files.copy(
                 Path.of("package", "taffrail"),
                 Files.createDirectories(installed.resolve("bin")).resolve("taffrail"));
-        java = FakeJava.make(folder.resolve("jre"), "25.0.1");
+        java = FakeJava.make(directory.resolve("jre"), "25.0.1");
     }
 
     private Shell run(String... words) throws IOException, InterruptedException {
@@ -84,7 +84,7 @@ class StartCacheTest {
         run("up");
         await().until(() -> caches().size() == 1);
 
-        java = FakeJava.make(folder.resolve("newer"), "25.0.2");
+        java = FakeJava.make(directory.resolve("newer"), "25.0.2");
         assertThat(run("up").output()).doesNotContain(USED);
         await().until(() -> caches().size() == 2);
 
@@ -111,7 +111,7 @@ class StartCacheTest {
 
     @Test
     void theCacheIsInTheConfiguredDirectoryOrDisabled() throws Exception {
-        named = folder.resolve("elsewhere").toString();
+        named = directory.resolve("elsewhere").toString();
         assertThat(run("cluster", "up").output()).contains("creating");
         assertThat(run("up").output()).contains(USED + named);
 

@@ -40,8 +40,7 @@ class DebianPackageTest {
     }
 
     @Test
-    void itKeepsTheDataOfThePreviousReleaseAndNeverDeletesAny(@TempDir Path work)
-            throws Exception {
+    void itKeepsTheDataOfThePreviousReleaseAndNeverDeletesAny(@TempDir Path work) throws Exception {
         Assumptions.assumeTrue(
                 "root".equals(System.getProperty("user.name")), "only root can install a package");
         Assumptions.assumeTrue(
@@ -95,8 +94,8 @@ class DebianPackageTest {
         assertThat(files(data)).isEqualTo(kept).isNotEmpty();
     }
 
-    private static List<Path> files(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
+    private static List<Path> files(Path directory) throws IOException {
+        try (var files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile).sorted().toList();
         }
     }

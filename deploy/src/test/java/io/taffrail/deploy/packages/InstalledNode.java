@@ -30,14 +30,14 @@ final class InstalledNode implements AutoCloseable {
     private final Process process;
     private final Path log;
 
-    InstalledNode(Path command, Path workFolder, String... words) throws IOException {
-        log = Files.createTempFile(workFolder, "up", ".log");
+    InstalledNode(Path command, Path workDirectory, String... words) throws IOException {
+        log = Files.createTempFile(workDirectory, "up", ".log");
         List<String> line = new ArrayList<>(List.of(command.toString(), "up"));
         line.addAll(List.of("--http-port", "0", "--kafka-port", "0"));
         line.addAll(List.of(words));
         var builder =
                 new ProcessBuilder(line)
-                        .directory(workFolder.toFile())
+                        .directory(workDirectory.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile());
         builder.environment().clear();

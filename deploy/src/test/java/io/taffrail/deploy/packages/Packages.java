@@ -16,18 +16,20 @@ final class Packages {
     static final Path TREE = Path.of("..").toAbsolutePath().normalize();
     private static final Duration LONG = Duration.ofMinutes(3);
 
-    private static Path folder;
+    private static Path directory;
 
     private Packages() {}
 
     static Path archive() throws IOException, InterruptedException {
-        return folder().resolve("taffrail-" + VersionTest.version() + "-" + platform() + ".tar.gz");
+        return directory()
+                .resolve("taffrail-" + VersionTest.version() + "-" + platform() + ".tar.gz");
     }
 
     /** Skips the test if dpkg-deb is missing. */
     static Path debian() throws IOException, InterruptedException {
         Path file =
-                folder().resolve(
+                directory()
+                        .resolve(
                                 "taffrail_"
                                         + VersionTest.version()
                                         + "_"
@@ -41,16 +43,16 @@ final class Packages {
         return Files.readString(TREE.resolve("target/dist/lib/platform")).strip();
     }
 
-    private static synchronized Path folder() throws IOException, InterruptedException {
+    private static synchronized Path directory() throws IOException, InterruptedException {
         Assumptions.assumeTrue(
                 Files.exists(TREE.resolve("target/dist/lib/node.jars")),
                 "nothing is built that could be packed: run ./taffrail build first");
-        if (folder == null) {
+        if (directory == null) {
             Path target = Path.of("target", "packages").toAbsolutePath();
             run(Map.of("TARGET", target.toString()), "deploy/package/make");
-            folder = target;
+            directory = target;
         }
-        return folder;
+        return directory;
     }
 
     /** Runs a command, which must succeed. */

@@ -23,29 +23,30 @@ public final class ConfigJson {
         if (config.compatibility() != null) {
             to.put(LEVEL, config.compatibility().name());
         }
-        config.further().forEach((name, json) -> to.set(name, EntryCodec.JSON.readTree(json)));
+        config.additional()
+                .forEach((name, json) -> to.set(name, RegistryEntryCodec.JSON.readTree(json)));
         return to;
     }
 
     static SubjectConfig read(JsonNode value) {
-        Map<String, String> further = new TreeMap<>();
-        value.forEachEntry((name, member) -> {
+        Map<String, String> additional = new TreeMap<>();
+        value.forEachEntry((name, field) -> {
             boolean isOwn =
                     switch (name) {
                         case "subject", "alias", "normalize", LEVEL -> true;
                         default -> false;
                     };
-            if (!isOwn && !member.isNull()) {
-                further.put(name, member.toString());
+            if (!isOwn && !field.isNull()) {
+                additional.put(name, field.toString());
             }
         });
-        String level = EntryCodec.text(value, LEVEL);
-        String alias = EntryCodec.text(value, "alias");
+        String level = RegistryEntryCodec.text(value, LEVEL);
+        String alias = RegistryEntryCodec.text(value, "alias");
         JsonNode normalize = value.path("normalize");
         return new SubjectConfig(
                 level == null ? null : Compatibility.parse(level),
                 normalize.isBoolean() ? normalize.booleanValue() : null,
                 alias == null || alias.isEmpty() ? null : alias,
-                further);
+                additional);
     }
 }

@@ -39,12 +39,12 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
 
     private static @Nullable String layered(
             SubjectConfig config, String part, @Nullable String own) {
-        JsonNode defaults = tree(config.further().get("default" + part));
-        JsonNode overrides = tree(config.further().get("override" + part));
+        JsonNode defaults = tree(config.additional().get("default" + part));
+        JsonNode overrides = tree(config.additional().get("override" + part));
         if (!defaults.isObject() && !overrides.isObject()) {
             return own;
         }
-        ObjectNode all = EntryCodec.NODES.objectNode();
+        ObjectNode all = RegistryEntryCodec.NODES.objectNode();
         for (JsonNode layer : List.of(defaults, tree(own), overrides)) {
             layer.forEachEntry((name, value) -> merge(all, name, value));
         }
@@ -80,7 +80,7 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
 
     /** The value that assigns the schema to a compatibility group, or null. */
     public @Nullable String group(SubjectConfig config) {
-        JsonNode name = tree(config.further().get("compatibilityGroup"));
+        JsonNode name = tree(config.additional().get("compatibilityGroup"));
         return name.isString() ? property(name.stringValue()) : null;
     }
 
@@ -91,7 +91,9 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
 
     public DataContract withVersion(int version) {
         ObjectNode all =
-                tree(metadata) instanceof ObjectNode known ? known : EntryCodec.NODES.objectNode();
+                tree(metadata) instanceof ObjectNode known
+                        ? known
+                        : RegistryEntryCodec.NODES.objectNode();
         ObjectNode properties =
                 all.get(PROPERTIES) instanceof ObjectNode known ? known : all.putObject(PROPERTIES);
         properties.put(VERSION, Integer.toString(version));
@@ -109,17 +111,19 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
 
     /** Like {@link #isSameAs}, but an omitted part matches anything. */
     public boolean matches(RegisteredSchema schema) {
-        return inherit(schema, SubjectConfig.NOTHING).isSameAs(schema);
+        return inherit(schema, SubjectConfig.EMPTY).isSameAs(schema);
     }
 
     public boolean hasRuleOfType(String type) {
         return tree(ruleSet)
                 .valueStream()
                 .flatMap(JsonNode::valueStream)
-                .anyMatch(rule -> type.equals(EntryCodec.text(rule, "type")));
+                .anyMatch(rule -> type.equals(RegistryEntryCodec.text(rule, "type")));
     }
 
     private static JsonNode tree(@Nullable String json) {
-        return json == null ? EntryCodec.NODES.missingNode() : EntryCodec.JSON.readTree(json);
+        return json == null
+                ? RegistryEntryCodec.NODES.missingNode()
+                : RegistryEntryCodec.JSON.readTree(json);
     }
 }

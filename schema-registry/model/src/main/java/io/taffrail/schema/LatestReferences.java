@@ -1,6 +1,6 @@
 package io.taffrail.schema;
 
-import io.taffrail.schema.Reference.Pin;
+import io.taffrail.schema.SchemaReference.Pin;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ final class LatestReferences {
         RegisteredSchema known =
                 image.schema(Subject.parse(schema.subject()).context(), schema.id());
         if (known != null && known.content().guid().equals(schema.content().guid())) {
-            List<Reference> own = schema.references();
+            List<SchemaReference> own = schema.references();
             return schema.with(
                     IntStream.range(0, own.size())
                             .mapToObj(i ->
@@ -45,8 +45,11 @@ final class LatestReferences {
                         .toList());
     }
 
-    private static Reference pin(
-            RegistryImage image, RegisteredSchema user, Reference reference, boolean isInPlace) {
+    private static SchemaReference pin(
+            RegistryImage image,
+            RegisteredSchema user,
+            SchemaReference reference,
+            boolean isInPlace) {
         int latest = -1;
         int earlier = -1;
         for (RegisteredSchema each :
@@ -61,6 +64,7 @@ final class LatestReferences {
 
     /**
      * Pins a schema of the image again after another entry.
+     *
      * @param moved a deleted version whose original record is compacted away, or null
      */
     static RegisteredSchema repin(
@@ -72,10 +76,10 @@ final class LatestReferences {
                         .toList());
     }
 
-    private static Reference repin(
+    private static SchemaReference repin(
             RegistryImage image,
             RegisteredSchema user,
-            Reference reference,
+            SchemaReference reference,
             @Nullable RegisteredSchema moved) {
         String subject = reference.subjectFrom(user.subject());
         RegisteredSchema pinned = image.versions(subject).get(reference.version());
@@ -97,7 +101,7 @@ final class LatestReferences {
                 schema.references().stream()
                         .map(each ->
                                 each.pin() == Pin.INFERRED && each.isPinned()
-                                        ? new Reference(
+                                        ? new SchemaReference(
                                                 each.name(),
                                                 each.subject(),
                                                 each.version(),
@@ -106,7 +110,7 @@ final class LatestReferences {
                         .toList());
     }
 
-    private static Reference withVersion(Reference reference, int version) {
-        return new Reference(reference.name(), reference.subject(), version, Pin.INFERRED);
+    private static SchemaReference withVersion(SchemaReference reference, int version) {
+        return new SchemaReference(reference.name(), reference.subject(), version, Pin.INFERRED);
     }
 }

@@ -24,16 +24,16 @@ public final class RecordName {
     public static boolean isOf(SchemaType type, String text, String name) {
         return switch (type) {
             case AVRO -> name.equals(ofAvro(read(text)));
-            case JSON -> name.equals(EntryCodec.text(read(text), "title"));
+            case JSON -> name.equals(RegistryEntryCodec.text(read(text), "title"));
             case PROTOBUF -> hasMessage(text, name);
         };
     }
 
     private static JsonNode read(String text) {
         try {
-            return EntryCodec.JSON.readTree(text);
+            return RegistryEntryCodec.JSON.readTree(text);
         } catch (JacksonException e) {
-            return EntryCodec.NODES.missingNode();
+            return RegistryEntryCodec.NODES.missingNode();
         }
     }
 
@@ -42,10 +42,10 @@ public final class RecordName {
         if (schema.isString()) {
             return schema.stringValue();
         }
-        String name = EntryCodec.text(schema, "name");
-        String namespace = EntryCodec.text(schema, "namespace");
+        String name = RegistryEntryCodec.text(schema, "name");
+        String namespace = RegistryEntryCodec.text(schema, "namespace");
         if (name == null) {
-            return EntryCodec.text(schema, "type");
+            return RegistryEntryCodec.text(schema, "type");
         }
         boolean isFull = name.contains(".") || namespace == null || namespace.isEmpty();
         return isFull ? name : namespace + "." + name;

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One version of a subject.
+ *
  * @param subject the fully qualified name
  * @param version starts at 1
  * @param id the id that records carry; the same text has the same id in all subjects of a context
@@ -20,7 +21,7 @@ public record RegisteredSchema(
         int id,
         SchemaType type,
         String text,
-        List<Reference> references,
+        List<SchemaReference> references,
         @Nullable String metadata,
         @Nullable String ruleSet,
         boolean isDeleted,
@@ -35,7 +36,7 @@ public record RegisteredSchema(
                 subject, version, id, type, text, references, metadata, ruleSet, true, nowMs);
     }
 
-    RegisteredSchema with(List<Reference> pinned) {
+    RegisteredSchema with(List<SchemaReference> pinned) {
         return new RegisteredSchema(
                 subject,
                 version,

@@ -43,7 +43,7 @@ public final class RegistryImage {
     private final TreePSet<String> contexts;
 
     /** The subjects that have or had {@link LatestReferences}. */
-    private final TreePSet<String> usersOfLatest;
+    private final TreePSet<String> subjectsReferencingLatest;
 
     private RegistryImage(
             TreePMap<String, TreePMap<Integer, RegisteredSchema>> subjects,
@@ -51,8 +51,8 @@ public final class RegistryImage {
             HashPMap<String, SubjectConfig> configs,
             HashPMap<String, Mode> modes,
             TreePSet<String> contexts,
-            TreePSet<String> usersOfLatest) {
-        this.usersOfLatest = usersOfLatest;
+            TreePSet<String> subjectsReferencingLatest) {
+        this.subjectsReferencingLatest = subjectsReferencingLatest;
         this.subjects = subjects;
         this.ids = ids;
         this.configs = configs;
@@ -74,7 +74,7 @@ public final class RegistryImage {
                             change(configs, subject, config),
                             modes,
                             contexts,
-                            usersOfLatest);
+                            subjectsReferencingLatest);
             case ModeWritten(String subject, Mode mode) ->
                     new RegistryImage(
                             subjects,
@@ -82,7 +82,7 @@ public final class RegistryImage {
                             configs,
                             change(modes, subject, mode),
                             contexts,
-                            usersOfLatest);
+                            subjectsReferencingLatest);
             case ContextWritten(String context, boolean isRemoved) ->
                     new RegistryImage(
                             subjects,
@@ -90,7 +90,7 @@ public final class RegistryImage {
                             configs,
                             modes,
                             isRemoved ? contexts.minus(context) : contexts.plus(context),
-                            usersOfLatest);
+                            subjectsReferencingLatest);
             case IdsReserved(var lastIds) ->
                     new RegistryImage(
                             subjects,
@@ -98,7 +98,7 @@ public final class RegistryImage {
                             configs,
                             modes,
                             contexts,
-                            usersOfLatest);
+                            subjectsReferencingLatest);
             case Other _ -> this;
         };
     }
@@ -121,7 +121,7 @@ public final class RegistryImage {
      */
     private RegistryImage repinned(@Nullable String changed, @Nullable RegisteredSchema moved) {
         RegistryImage next = this;
-        for (String subject : usersOfLatest) {
+        for (String subject : subjectsReferencingLatest) {
             for (RegisteredSchema each : versions(subject).values()) {
                 if (changed == null
                         || each.references().stream()
@@ -145,8 +145,8 @@ public final class RegistryImage {
                 modes,
                 contexts,
                 LatestReferences.hasAny(schema)
-                        ? usersOfLatest.plus(schema.subject())
-                        : usersOfLatest);
+                        ? subjectsReferencingLatest.plus(schema.subject())
+                        : subjectsReferencingLatest);
     }
 
     private RegistryImage without(String subject, int version) {
@@ -162,7 +162,7 @@ public final class RegistryImage {
                 configs,
                 modes,
                 contexts,
-                usersOfLatest);
+                subjectsReferencingLatest);
     }
 
     private RegistryImage deleted(String subject, int lastVersion) {
@@ -237,14 +237,14 @@ public final class RegistryImage {
 
     /** Finds a schema by id, even if its subjects are soft-deleted; null if it is unknown. */
     public @Nullable RegisteredSchema schema(String context, int id) {
-        SchemaIds.Place place = ids.anyPlace(context, id);
-        return place == null ? null : versions(place.subject()).get(place.version());
+        SchemaIds.SubjectVersion key = ids.anyVersion(context, id);
+        return key == null ? null : versions(key.subject()).get(key.version());
     }
 
     /** The versions that have the id, sorted by subject. */
     public List<RegisteredSchema> versionsOf(String context, int id) {
-        return ids.places(context, id).stream()
-                .map(place -> versions(place.subject()).get(place.version()))
+        return ids.versions(context, id).stream()
+                .map(key -> versions(key.subject()).get(key.version()))
                 .toList();
     }
 
@@ -274,7 +274,7 @@ public final class RegistryImage {
     }
 
     /** The schemas that refer to that version of a subject, including soft-deleted ones. */
-    public List<RegisteredSchema> usersOf(RegisteredSchema used) {
+    public List<RegisteredSchema> referrersOf(RegisteredSchema used) {
         return subjects.values().stream()
                 .flatMap(versions -> versions.values().stream())
                 .filter(schema ->
@@ -289,7 +289,7 @@ public final class RegistryImage {
 
     /** The versions to rewrite, so that compaction cannot change what they refer to. */
     public List<RegisteredSchema> withPinsToRecord() {
-        return usersOfLatest.stream()
+        return subjectsReferencingLatest.stream()
                 .flatMap(subject -> versions(subject).values().stream())
                 .filter(each -> !LatestReferences.recorded(each).equals(each))
                 .map(LatestReferences::recorded)

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record SchemaContent(
         SchemaType type,
         String text,
-        List<Reference> references,
+        List<SchemaReference> references,
         @Nullable String metadata,
         @Nullable String ruleSet) {
 
@@ -33,9 +33,9 @@ public record SchemaContent(
         return type == other.type && text.equals(other.text) && pinned().equals(other.pinned());
     }
 
-    private List<Reference> pinned() {
+    private List<SchemaReference> pinned() {
         return references.stream()
-                .map(each -> new Reference(each.name(), each.subject(), each.version()))
+                .map(each -> new SchemaReference(each.name(), each.subject(), each.version()))
                 .toList();
     }
 
@@ -44,7 +44,7 @@ public record SchemaContent(
         try {
             MessageDigest hash = MessageDigest.getInstance("MD5");
             hash.update(bytes(text));
-            for (Reference reference : references) {
+            for (SchemaReference reference : references) {
                 hash.update(bytes(reference.name()));
                 hash.update(bytes(reference.subject()));
                 hash.update(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A schema id in a record header, in Confluent's format: the byte 0 and an id, or the byte 1 and a
  * GUID. Protobuf's message indexes follow. The key or value itself then has no prefix.
  *
- * @param id {@link RecordId#NONE} if the header has a GUID
+ * @param id {@link SchemaIdPrefix#NONE} if the header has a GUID
  * @param indexes the bytes after the id, which precede the data for a codec
  */
 public record SchemaHeader(int id, @Nullable UUID guid, ByteBuffer indexes) {
@@ -41,15 +41,15 @@ public record SchemaHeader(int id, @Nullable UUID guid, ByteBuffer indexes) {
             return null;
         }
         ByteBuffer bytes = header.slice();
-        int id = RecordId.of(bytes, 0, bytes.limit());
-        if (id != RecordId.NONE) {
-            return new SchemaHeader(id, null, bytes.position(RecordId.SIZE_BYTES).slice());
+        int id = SchemaIdPrefix.of(bytes, 0, bytes.limit());
+        if (id != SchemaIdPrefix.NONE) {
+            return new SchemaHeader(id, null, bytes.position(SchemaIdPrefix.SIZE_BYTES).slice());
         }
         if (bytes.limit() < GUID_SIZE_BYTES || bytes.get() != GUID_MAGIC) {
             return null;
         }
         var guid = new UUID(bytes.getLong(), bytes.getLong());
-        return new SchemaHeader(RecordId.NONE, guid, bytes.slice());
+        return new SchemaHeader(SchemaIdPrefix.NONE, guid, bytes.slice());
     }
 
     /** The bytes that would follow the id if it were a prefix of the data. */

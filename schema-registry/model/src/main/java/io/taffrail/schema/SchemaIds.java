@@ -15,7 +15,7 @@ final class SchemaIds {
     static final SchemaIds EMPTY =
             new SchemaIds(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
-    private final HashPMap<ContextId, TreePSet<Place>> places;
+    private final HashPMap<ContextId, TreePSet<SubjectVersion>> versions;
     private final HashPMap<ContextGuid, TreePSet<Integer>> byContent;
     private final HashPMap<String, Integer> lastIds;
 
@@ -24,22 +24,23 @@ final class SchemaIds {
     private record ContextGuid(String context, UUID guid) {}
 
     /** A version of a subject that has the id. */
-    record Place(String subject, int version) implements Comparable<Place> {
+    record SubjectVersion(String subject, int version) implements Comparable<SubjectVersion> {
 
-        private static final Comparator<Place> ORDER =
-                Comparator.comparing(Place::subject).thenComparingInt(Place::version);
+        private static final Comparator<SubjectVersion> ORDER =
+                Comparator.comparing(SubjectVersion::subject)
+                        .thenComparingInt(SubjectVersion::version);
 
         @Override
-        public int compareTo(Place other) {
+        public int compareTo(SubjectVersion other) {
             return ORDER.compare(this, other);
         }
     }
 
     private SchemaIds(
-            HashPMap<ContextId, TreePSet<Place>> places,
+            HashPMap<ContextId, TreePSet<SubjectVersion>> versions,
             HashPMap<ContextGuid, TreePSet<Integer>> byContent,
             HashPMap<String, Integer> lastIds) {
-        this.places = places;
+        this.versions = versions;
         this.byContent = byContent;
         this.lastIds = lastIds;
     }
@@ -47,10 +48,11 @@ final class SchemaIds {
     SchemaIds with(RegisteredSchema schema) {
         String context = Subject.parse(schema.subject()).context();
         var id = new ContextId(context, schema.id());
-        TreePSet<Place> known = places.getOrDefault(id, TreePSet.empty());
+        TreePSet<SubjectVersion> known = versions.getOrDefault(id, TreePSet.empty());
         var guid = new ContextGuid(context, schema.content().guid());
         return new SchemaIds(
-                places.plus(id, known.plus(new Place(schema.subject(), schema.version()))),
+                versions.plus(
+                        id, known.plus(new SubjectVersion(schema.subject(), schema.version()))),
                 byContent.plus(guid, idsOf(context, guid.guid()).plus(schema.id())),
                 lastIds.plus(context, Math.max(lastId(context), schema.id())));
     }
@@ -58,16 +60,16 @@ final class SchemaIds {
     SchemaIds without(RegisteredSchema schema) {
         String context = Subject.parse(schema.subject()).context();
         var id = new ContextId(context, schema.id());
-        TreePSet<Place> left =
-                places.getOrDefault(id, TreePSet.empty())
-                        .minus(new Place(schema.subject(), schema.version()));
+        TreePSet<SubjectVersion> left =
+                versions.getOrDefault(id, TreePSet.empty())
+                        .minus(new SubjectVersion(schema.subject(), schema.version()));
         if (!left.isEmpty()) {
-            return new SchemaIds(places.plus(id, left), byContent, lastIds);
+            return new SchemaIds(versions.plus(id, left), byContent, lastIds);
         }
         var guid = new ContextGuid(context, schema.content().guid());
         TreePSet<Integer> others = idsOf(context, guid.guid()).minus(schema.id());
         return new SchemaIds(
-                places.minus(id),
+                versions.minus(id),
                 others.isEmpty() ? byContent.minus(guid) : byContent.plus(guid, others),
                 lastIds);
     }
@@ -77,15 +79,15 @@ final class SchemaIds {
         for (Map.Entry<String, Integer> each : reserved.entrySet()) {
             next = next.plus(each.getKey(), Math.max(lastId(each.getKey()), each.getValue()));
         }
-        return new SchemaIds(places, byContent, next);
+        return new SchemaIds(versions, byContent, next);
     }
 
-    SortedSet<Place> places(String context, int id) {
-        return places.getOrDefault(new ContextId(context, id), TreePSet.empty());
+    SortedSet<SubjectVersion> versions(String context, int id) {
+        return versions.getOrDefault(new ContextId(context, id), TreePSet.empty());
     }
 
-    @Nullable Place anyPlace(String context, int id) {
-        SortedSet<Place> known = places(context, id);
+    @Nullable SubjectVersion anyVersion(String context, int id) {
+        SortedSet<SubjectVersion> known = versions(context, id);
         return known.isEmpty() ? null : known.first();
     }
 

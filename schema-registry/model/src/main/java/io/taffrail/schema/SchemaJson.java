@@ -17,7 +17,7 @@ final class SchemaJson {
 
     static ObjectNode write(RegisteredSchema schema) {
         ObjectNode value =
-                EntryCodec.NODES
+                RegistryEntryCodec.NODES
                         .objectNode()
                         .put("subject", schema.subject())
                         .put("version", schema.version())
@@ -28,14 +28,14 @@ final class SchemaJson {
         }
         if (!schema.references().isEmpty()) {
             ArrayNode references = value.putArray("references");
-            for (Reference reference : schema.references()) {
+            for (SchemaReference reference : schema.references()) {
                 ObjectNode each =
                         references
                                 .addObject()
                                 .put("name", reference.name())
                                 .put("subject", reference.subject())
                                 .put("version", reference.storedVersion());
-                if (reference.pin() == Reference.Pin.RECORDED) {
+                if (reference.pin() == SchemaReference.Pin.RECORDED) {
                     each.put(PINNED, reference.version());
                 }
             }
@@ -51,26 +51,26 @@ final class SchemaJson {
 
     private static void put(ObjectNode value, String name, @Nullable String json) {
         if (json != null) {
-            value.set(name, EntryCodec.JSON.readTree(json));
+            value.set(name, RegistryEntryCodec.JSON.readTree(json));
         }
     }
 
     static RegisteredSchema read(String subject, int version, JsonNode value) {
-        String typeName = EntryCodec.text(value, "schemaType");
+        String typeName = RegistryEntryCodec.text(value, "schemaType");
         SchemaType type = SchemaType.parse(typeName);
         if (type == null) {
             throw new IllegalArgumentException(
                     "unknown schema type " + typeName + " of subject " + subject);
         }
-        List<Reference> references = new ArrayList<>();
+        List<SchemaReference> references = new ArrayList<>();
         for (JsonNode each : value.path("references")) {
             boolean isRecorded = each.has(PINNED);
             references.add(
-                    new Reference(
+                    new SchemaReference(
                             each.path("name").asString(""),
                             each.path("subject").asString(""),
                             each.path(isRecorded ? PINNED : "version").asInt(-1),
-                            isRecorded ? Reference.Pin.RECORDED : Reference.Pin.NONE));
+                            isRecorded ? SchemaReference.Pin.RECORDED : SchemaReference.Pin.NONE));
         }
         return new RegisteredSchema(
                 subject,
@@ -86,7 +86,7 @@ final class SchemaJson {
     }
 
     private static @Nullable String json(JsonNode value, String name) {
-        JsonNode member = value.path(name);
-        return member.isObject() ? member.toString() : null;
+        JsonNode field = value.path(name);
+        return field.isObject() ? field.toString() : null;
     }
 }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The name of a subject. Each context has its own subjects and ids. Outside the default context, a
  * name is written {@code :.context:name}. An empty name refers to the context itself.
+ *
  * @param context starts with a dot; the default context is only a dot
  */
 public record Subject(String context, String name) {

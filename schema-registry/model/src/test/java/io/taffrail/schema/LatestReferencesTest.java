@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Logs as earlier releases wrote them, with references to the version -1. */
 class LatestReferencesTest {
 
-    private static final List<Reference> LATEST = List.of(new Reference("Money", "money", -1));
+    private static final List<SchemaReference> LATEST =
+            List.of(new SchemaReference("Money", "money", -1));
 
     private RegistryImage image = RegistryImage.EMPTY;
 
@@ -24,10 +25,10 @@ class LatestReferencesTest {
         payment(3, true);
 
         assertThat(pinned()).isEqualTo(2);
-        assertThat(image.usersOf(image.versions("money").get(2))).containsExactly(payment());
+        assertThat(image.referrersOf(image.versions("money").get(2))).containsExactly(payment());
         assertThat(payment().content().guid())
                 .isEqualTo(new SchemaContent(SchemaType.AVRO, "p", LATEST, null, null).guid());
-        assertThat(EntryCodec.write(new SchemaWritten(payment())).value())
+        assertThat(RegistryEntryCodec.write(new SchemaWritten(payment())).value())
                 .asString(UTF_8)
                 .contains("\"version\":-1");
     }
@@ -64,7 +65,7 @@ class LatestReferencesTest {
     }
 
     @Test
-    void aSoftDeletedReferenceThatMovedBehindItsSuccessorKeepsItsVersion() throws Exception {
+    void aSoftDeletedReferenceThatMovedAfterItsSuccessorKeepsItsVersion() throws Exception {
         payment(2, false);
         money(2, 3, false);
         money(1, 1, true);
@@ -78,10 +79,11 @@ class LatestReferencesTest {
         money(2, 2, true);
         payment(3, false);
         var guid = payment().content().guid();
-        EntryCodec.Stored deleted =
-                EntryCodec.write(new SchemaWritten(image.withPinsToRecord().getFirst().deleted(1)));
+        RegistryEntryCodec.Stored deleted =
+                RegistryEntryCodec.write(
+                        new SchemaWritten(image.withPinsToRecord().getFirst().deleted(1)));
 
-        image = RegistryImage.EMPTY.evolve(EntryCodec.read(deleted.key(), deleted.value()));
+        image = RegistryImage.EMPTY.evolve(RegistryEntryCodec.read(deleted.key(), deleted.value()));
         money(2, 2, true);
         money(1, 1, false);
 
@@ -127,7 +129,7 @@ class LatestReferencesTest {
         String place = "'subject':'%s','version':%d".formatted(subject, version);
         image =
                 image.evolve(
-                        EntryCodec.read(
+                        RegistryEntryCodec.read(
                                 bytes("{'keytype':'SCHEMA'," + place + ",'magic':1}"),
                                 bytes("{" + place + "," + fields + "}")));
     }

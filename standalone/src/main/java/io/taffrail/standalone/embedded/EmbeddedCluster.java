@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** A running single-node cluster, which deletes its data when it is closed. */
 public final class EmbeddedCluster implements AutoCloseable {
 
-    private final NodeProcess process;
+    private final EmbeddedNodeProcess process;
     private final String dataDirectory;
     private final String bootstrapServers;
     private final String httpUrl;
     private final Map<String, @Nullable String> propertiesBefore = new LinkedHashMap<>();
 
-    private EmbeddedCluster(NodeProcess process, List<String> node) {
+    private EmbeddedCluster(EmbeddedNodeProcess process, List<String> node) {
         this.process = process;
         this.dataDirectory = node.get(0);
         this.bootstrapServers = node.get(1);
@@ -25,7 +25,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     static EmbeddedCluster start(EmbeddedOptions options) throws Exception {
-        NodeProcess process = NodeProcess.get();
+        EmbeddedNodeProcess process = EmbeddedNodeProcess.get();
         var cluster = new EmbeddedCluster(process, process.start(options.arguments()));
         try {
             for (String topic : options.topics()) {
@@ -64,6 +64,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /**
      * Creates a topic, and waits until it exists.
+     *
      * @throws IllegalStateException if it cannot be created, with the cluster's reason
      */
     public void createTopic(String topic, int partitions) {

@@ -10,6 +10,7 @@ import java.util.Objects;
 
 /**
  * The options of an embedded cluster, as described in {@link EmbeddedTaffrail}.
+ *
  * @throws IllegalArgumentException if an option is invalid, with a message that names it
  */
 record EmbeddedOptions(

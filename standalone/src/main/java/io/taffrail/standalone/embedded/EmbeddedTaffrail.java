@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs a Taffrail cluster for the tests of this class. It starts on free ports before the first
- * test, and stops and deletes its data after the last one. It resembles spring-kafka's {@code
- * @EmbeddedKafka}, but always has one broker. Tests and their constructors may take an {@link
- * EmbeddedCluster} as a parameter.
+ * test, and stops and deletes its data after the last one. It resembles spring-kafka's
+ * {@code @EmbeddedKafka}, but always has one broker. Tests and their constructors may take an
+ * {@link EmbeddedCluster} as a parameter.
  */
 @Documented
 @Inherited

@@ -26,21 +26,22 @@ import java.util.jar.JarFile;
 final class NodeClassPath {
 
     private static final String PACKED = "taffrail-node/";
-    private static final String FOLDER = "node-";
+    private static final String DIRECTORY_PREFIX = "node-";
     private static final Duration KEPT_UNUSED = Duration.ofDays(30);
 
     private NodeClassPath() {}
 
     /**
      * The options of the JVM that runs the node.
-     * @param instead the directory for the jars if there is no writable cache directory
+     *
+     * @param fallback the directory for the jars if there is no writable cache directory
      */
-    static List<String> options(Path instead, Clock clock) throws IOException {
+    static List<String> options(Path fallback, Clock clock) throws IOException {
         Path code = ownCode();
         if (Files.isRegularFile(code)) {
             try (var jar = new JarFile(code.toFile())) {
                 if (!packed(jar).isEmpty()) {
-                    return options(jar, cache(), instead, clock);
+                    return options(jar, cache(), fallback, clock);
                 }
             }
         }
@@ -48,26 +49,26 @@ final class NodeClassPath {
         return List.of("-cp", System.getProperty("java.class.path"));
     }
 
-    private static List<String> options(JarFile jar, Path cache, Path instead, Clock clock)
+    private static List<String> options(JarFile jar, Path cache, Path fallback, Clock clock)
             throws IOException {
         // The home directory of a user who has none is "?".
         if (cache.isAbsolute()) {
             try {
-                Path folder = unpack(jar, cache, clock);
+                Path directory = unpack(jar, cache, clock);
                 return List.of(
                         "-cp",
-                        folder + File.separator + "*",
+                        directory + File.separator + "*",
                         // The JVM archives the loaded classes there when it exits, which halves the
                         // next startup time.
                         "-XX:+AutoCreateSharedArchive",
-                        "-XX:SharedArchiveFile=" + folder.resolve("classes.jsa"),
+                        "-XX:SharedArchiveFile=" + directory.resolve("classes.jsa"),
                         "-Xlog:cds*=off",
                         "-Xlog:aot*=off");
             } catch (IOException e) {
                 // Fall back to this process's directory, at the cost of unpacking every time.
             }
         }
-        return List.of("-cp", unpack(jar, instead, clock) + File.separator + "*");
+        return List.of("-cp", unpack(jar, fallback, clock) + File.separator + "*");
     }
 
     private static Path ownCode() {
@@ -93,29 +94,30 @@ final class NodeClassPath {
     /** Returns the directory with the jars of this build. */
     static Path unpack(JarFile jar, Path parent, Clock clock) throws IOException {
         List<JarEntry> packed = packed(jar);
-        Path folder = parent.resolve(FOLDER + build(packed));
-        if (!Files.exists(folder)) {
-            Files.createDirectories(folder);
+        Path directory = parent.resolve(DIRECTORY_PREFIX + build(packed));
+        if (!Files.exists(directory)) {
+            Files.createDirectories(directory);
             deleteUnused(parent, clock);
         }
         for (JarEntry entry : packed) {
-            Path file = folder.resolve(entry.getName().substring(PACKED.length()));
+            Path file = directory.resolve(entry.getName().substring(PACKED.length()));
             // Unpack a file again if it was deleted, or truncated by a full disk.
             if (!Files.exists(file) || Files.size(file) != entry.getSize()) {
                 unpack(jar, entry, file);
             }
         }
-        Files.setLastModifiedTime(folder, FileTime.from(clock.instant()));
-        return folder;
+        Files.setLastModifiedTime(directory, FileTime.from(clock.instant()));
+        return directory;
     }
 
     /** Each build has a directory of 120 MB, and nothing else deletes those of old builds. */
     private static void deleteUnused(Path parent, Clock clock) throws IOException {
         Instant unusedSince = clock.instant().minus(KEPT_UNUSED);
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, FOLDER + "*")) {
-            for (Path folder : folders) {
-                if (Files.getLastModifiedTime(folder).toInstant().isBefore(unusedSince)) {
-                    new TemporaryDirectory(folder).close();
+        try (DirectoryStream<Path> directories =
+                Files.newDirectoryStream(parent, DIRECTORY_PREFIX + "*")) {
+            for (Path directory : directories) {
+                if (Files.getLastModifiedTime(directory).toInstant().isBefore(unusedSince)) {
+                    new TemporaryDirectory(directory).close();
                 }
             }
         }

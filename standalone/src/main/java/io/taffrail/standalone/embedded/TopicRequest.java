@@ -19,17 +19,18 @@ record TopicRequest(String topic, int partitions) {
 
     private static final Pattern CLUSTER_ID = Pattern.compile("\"cluster_id\":\"([^\"]+)\"");
 
-    private record Answer(int status, String text) {}
+    private record Response(int status, String text) {}
 
     /**
      * @throws IllegalStateException if the topic cannot be created, with the cluster's reason
      */
     void send(String httpUrl) throws IOException {
         String clusters = httpUrl + "/v3/clusters";
-        Matcher id = CLUSTER_ID.matcher(ask(clusters, null).text);
-        Answer answer = id.find() ? ask(clusters + "/" + id.group(1) + "/topics", json()) : null;
-        if (answer == null || answer.status >= 300) {
-            String reason = answer == null ? "the cluster did not return its id" : answer.text;
+        Matcher id = CLUSTER_ID.matcher(request(clusters, null).text);
+        Response response =
+                id.find() ? request(clusters + "/" + id.group(1) + "/topics", json()) : null;
+        if (response == null || response.status >= 300) {
+            String reason = response == null ? "the cluster did not return its id" : response.text;
             throw new IllegalStateException("topic " + topic + " could not be created: " + reason);
         }
     }
@@ -42,7 +43,7 @@ record TopicRequest(String topic, int partitions) {
     /**
      * @param body null for a GET
      */
-    private static Answer ask(String url, @Nullable String body) throws IOException {
+    private static Response request(String url, @Nullable String body) throws IOException {
         var connection = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
         connection.setRequestProperty("Connection", "close");
         if (body != null) {
@@ -55,7 +56,7 @@ record TopicRequest(String topic, int partitions) {
         int status = connection.getResponseCode();
         try (InputStream in =
                 status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Answer(status, in == null ? "" : new String(in.readAllBytes(), UTF_8));
+            return new Response(status, in == null ? "" : new String(in.readAllBytes(), UTF_8));
         }
     }
 }

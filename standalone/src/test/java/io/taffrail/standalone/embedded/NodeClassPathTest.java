@@ -31,10 +31,10 @@ class NodeClassPathTest {
         Callable<Path> unpack = () -> unpack(jar);
 
         try (ExecutorService processes = Executors.newFixedThreadPool(8)) {
-            List<Future<Path>> folders =
+            List<Future<Path>> directories =
                     processes.invokeAll(IntStream.range(0, 50).mapToObj(_ -> unpack).toList());
-            for (Future<Path> folder : folders) {
-                assertThat(folder.get()).isEqualTo(folders.getFirst().get());
+            for (Future<Path> directory : directories) {
+                assertThat(directory.get()).isEqualTo(directories.getFirst().get());
             }
         }
         assertThat(unpack(jar))
@@ -46,7 +46,7 @@ class NodeClassPathTest {
     }
 
     @Test
-    void aFileThatWasCutOffOrDeletedIsUnpackedAgain() throws IOException {
+    void aTruncatedOrDeletedFileIsUnpackedAgain() throws IOException {
         Path jar = embedded("first");
         Files.writeString(unpack(jar).resolve("node.jar"), "");
         Files.delete(unpack(jar).resolve("library.jar"));
@@ -56,7 +56,7 @@ class NodeClassPathTest {
     }
 
     @Test
-    void eachBuildHasAFolderUntilItIsNoLongerUsed() throws IOException {
+    void eachBuildHasADirectoryUntilItIsNoLongerUsed() throws IOException {
         Path first = unpack(embedded("first"));
         Path second = unpack(embedded("second"));
         assertThat(second).isNotEqualTo(first);

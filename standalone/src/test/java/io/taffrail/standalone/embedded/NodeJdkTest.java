@@ -22,7 +22,7 @@ class NodeJdkTest {
     }
 
     @Test
-    void anOlderOneIsRefusedWithTheRemedy() throws IOException {
+    void anOlderJdkIsRejectedWithTheRemedy() throws IOException {
         Path older = jdk("21.0.9");
 
         assertThatThrownBy(() -> NodeJdk.home(null, older))
@@ -31,7 +31,7 @@ class NodeJdkTest {
     }
 
     @Test
-    void testsOnAnOlderOneCanNameAnother() throws IOException {
+    void testsOnAnOlderJdkCanSpecifyAnother() throws IOException {
         Path newer = jdk("26");
 
         assertThat(NodeJdk.home(newer.toString(), jdk("17.0.15"))).isEqualTo(newer);

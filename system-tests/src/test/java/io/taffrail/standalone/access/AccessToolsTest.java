@@ -24,7 +24,7 @@ class AccessToolsTest {
     @TempDir Path directory;
 
     @Test
-    void kafkaConfigsSetsAndTakesPasswordsAndQuotas() {
+    void kafkaConfigsSetsAndDeletesPasswordsAndQuotas() {
         String brokers = Node.shared().bootstrapServers();
         String alice = "--entity-type users --entity-name tools-alice";
 
@@ -62,7 +62,7 @@ class AccessToolsTest {
     }
 
     @Test
-    void kafkaAclsIsToldWhereThereIsNoAuthorizer() {
+    void kafkaAclsReportsAMissingAuthorizer() {
         assertThat(acls(Node.shared().bootstrapServers(), "--list"))
                 .contains("SecurityDisabledException");
     }

@@ -24,7 +24,7 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Questions about the cluster, its users, ACLs and quotas. */
+/** Requests about the cluster, its users, ACLs and quotas. */
 final class AdminQuestions {
 
     private AdminQuestions() {}

@@ -79,7 +79,9 @@ class CredentialLifecycleTest {
         SIGN_OUT
     }
 
-    /** Deleting the user ends every credential; {@code endings} are the other ways. */
+    /**
+     * Deleting the user revokes every credential. {@code endings} are the other ways to revoke it.
+     */
     private record Credential(String name, String header, String value, Set<Ending> endings) {
 
         boolean endsWith(Ending ending) {
@@ -152,7 +154,7 @@ class CredentialLifecycleTest {
 
     @ParameterizedTest
     @EnumSource
-    void anEndingEndsExactlyWhatWasDerivedFromIt(Ending ending) throws Exception {
+    void aRevocationAffectsExactlyTheDerivedCredentials(Ending ending) throws Exception {
         String user = "user-" + ending.ordinal();
         Credential password = addReader(user);
         Set<Ending> ofPassword = password.endings();
@@ -303,7 +305,7 @@ class CredentialLifecycleTest {
     }
 
     @Test
-    void bothListenersGiveTheSameVerdictOnAToken() throws Exception {
+    void bothListenersMakeTheSameDecisionOnAToken() throws Exception {
         long now = Instant.now().getEpochSecond();
         Map<String, String> accepted =
                 Map.of(

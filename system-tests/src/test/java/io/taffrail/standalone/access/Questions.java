@@ -49,7 +49,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/** What every user asks both clusters, in this order. No answer depends on who has asked before. */
+/**
+ * The requests that every user sends to both clusters, in this order. No response depends on an
+ * earlier user's requests.
+ */
 final class Questions {
 
     private static final List<String> TOPICS = List.of("orders", "payments", "missing");
@@ -58,7 +61,7 @@ final class Questions {
     private Questions() {}
 
     /**
-     * @param name without spaces, as the recorded answers have it
+     * @param name without spaces, as in the recorded responses
      */
     record Question(String name, int version, Supplier<ApiMessage> request) {}
 

@@ -17,7 +17,9 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestUtils;
 
-/** A connection of one user, which sends each request in the very version that a test names. */
+/**
+ * A connection of one user, which sends each request in exactly the version that a test specifies.
+ */
 final class SignedInSocket implements AutoCloseable {
 
     private static final int TIMEOUT_MS = 30_000;
@@ -25,7 +27,8 @@ final class SignedInSocket implements AutoCloseable {
     private final Socket socket;
 
     /**
-     * @param user signs in by SASL/PLAIN, with its name and {@code -secret} as its password
+     * @param user authenticates with SASL/PLAIN; the password is the name followed by {@code
+     *     -secret}
      */
     SignedInSocket(String host, int port, String user) throws IOException {
         this(host, port, "PLAIN", "\0" + user + "\0" + passwordOf(user));
@@ -39,13 +42,13 @@ final class SignedInSocket implements AutoCloseable {
         socket.setSoTimeout(TIMEOUT_MS);
         ask(new SaslHandshakeRequestData().setMechanism(mechanism), 1);
         byte[] password = message.getBytes(StandardCharsets.UTF_8);
-        var answer =
+        var response =
                 (SaslAuthenticateResponseData)
                         ask(new SaslAuthenticateRequestData().setAuthBytes(password), 2).data();
         // OAUTHBEARER reports a rejection as a challenge.
-        if (answer.errorCode() != 0 || answer.authBytes().length > 0) {
+        if (response.errorCode() != 0 || response.authBytes().length > 0) {
             socket.close();
-            throw new IOException("cannot authenticate: " + answer.errorMessage());
+            throw new IOException("cannot authenticate: " + response.errorMessage());
         }
     }
 
@@ -71,9 +74,9 @@ final class SignedInSocket implements AutoCloseable {
         out.write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
         out.flush();
         var in = new DataInputStream(socket.getInputStream());
-        var answer = new ByteBufferAccessor(ByteBuffer.wrap(in.readNBytes(in.readInt())));
-        new ResponseHeaderData(answer, api.responseHeaderVersion((short) version));
-        return AbstractResponse.parseResponse(api, answer, (short) version);
+        var response = new ByteBufferAccessor(ByteBuffer.wrap(in.readNBytes(in.readInt())));
+        new ResponseHeaderData(response, api.responseHeaderVersion((short) version));
+        return AbstractResponse.parseResponse(api, response, (short) version);
     }
 
     @Override

@@ -48,8 +48,8 @@ final class Told {
 
     private Told() {}
 
-    static String by(AbstractResponse answer, int version) {
-        return text(RequestConvertToJson.response(answer, (short) version));
+    static String by(AbstractResponse response, int version) {
+        return text(RequestConvertToJson.response(response, (short) version));
     }
 
     private static String text(JsonNode node) {
@@ -77,12 +77,12 @@ final class Told {
             if (value.asInt() > 0) {
                 told.put("waits", "yes");
             }
-        } else if (value.isArray() ? isOfRights(name, value) : WORDS.contains(name)) {
+        } else if (value.isArray() ? isOfPermissions(name, value) : WORDS.contains(name)) {
             told.put(name, text(value));
         }
     }
 
-    private static boolean isOfRights(String name, JsonNode list) {
+    private static boolean isOfPermissions(String name, JsonNode list) {
         return !OTHERS.contains(name) && !list.isEmpty() && list.get(0).isObject();
     }
 }

@@ -225,7 +225,8 @@ class SecuredNodeTest {
     }
 
     @Test
-    void authorizedClientsContinueWhenCertificatesPasswordsAndPermissionsChangeUnderLoad() throws Exception {
+    void authorizedClientsContinueWhenCertificatesPasswordsAndPermissionsChangeUnderLoad()
+            throws Exception {
         try (Admin admin = Admin.create(settings())) {
             admin.createTopics(List.of(new NewTopic(LOAD, 1, (short) 1))).all().get();
             for (String user : List.of("bob", "carol")) {

@@ -58,6 +58,7 @@ public final class ServicesInProcess implements AutoCloseable {
 
     /**
      * Starts the next broker. The first has id 1, and is the clients' bootstrap server.
+     *
      * @param settings command-line arguments, such as {@code --taffrail.broker.rack=a}
      */
     public ServicesInProcess broker(String... settings) {

@@ -55,8 +55,7 @@ class ThrottledReassignmentTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"leader", "follower"})
-    void replicationStaysWithinItsThrottleAndProducersDoNotWaitForIt(String side)
-            throws Exception {
+    void replicationStaysWithinItsThrottleAndProducersDoNotWaitForIt(String side) throws Exception {
         String large = "large-" + side;
         String inSync = "in-sync-" + side;
         try (Admin admin = services.admin()) {

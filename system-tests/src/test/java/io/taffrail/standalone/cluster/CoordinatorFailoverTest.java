@@ -60,7 +60,8 @@ class CoordinatorFailoverTest {
     }
 
     @Test
-    void theGroupIsFoundAndItsPartitionIsWrittenByTheNextCoordinatorMillisecondsAfterAStop() throws Exception {
+    void theGroupIsFoundAndItsPartitionIsWrittenByTheNextCoordinatorMillisecondsAfterAStop()
+            throws Exception {
         try (var writer = new ShardWriter(client, cluster, 0)) {
             writer.awaitWritten(50);
             int changes = 0;

@@ -88,11 +88,11 @@ class DashboardOutageTest {
                         .filter(line -> line.startsWith("{"))
                         .map(JsonMapper.shared()::readTree)
                         .toList();
-        String asked = cluster.controllerUrl(1) + "/controller/v1/events?kind=LEADER_CHANGED";
+        String requested = cluster.controllerUrl(1) + "/controller/v1/events?kind=LEADER_CHANGED";
         JsonNode history =
                 JsonMapper.shared()
                         .readTree(
-                                Program.shell("curl -sf '" + asked + "&topic=" + TOPIC + "'")
+                                Program.shell("curl -sf '" + requested + "&topic=" + TOPIC + "'")
                                         .output())
                         .path("items");
         List<JsonNode> lost =

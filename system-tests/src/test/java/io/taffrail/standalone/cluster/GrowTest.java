@@ -3,7 +3,7 @@ package io.taffrail.standalone.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.TaffrailCommand;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class GrowTest {
     @AfterEach
     void stop() {
         nodes.forEach(GrowingNode::close);
-        SignIn.read(Optional.empty());
+        CommandConfig.read(Optional.empty());
     }
 
     private Program attempt(GrowingNode at, String line) {

@@ -3,7 +3,7 @@ package io.taffrail.standalone.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.CommandConfig;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -48,21 +48,21 @@ final class GrowingLoad implements AutoCloseable {
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final AtomicInteger kafkaAcks = new AtomicInteger();
     private final AtomicInteger httpAcks = new AtomicInteger();
-    private final String authorization = SignIn.present().authorization().orElse("");
+    private final String authorization = CommandConfig.current().authorization().orElse("");
     private volatile boolean isOver;
     private int sent;
     private int gateway;
 
     /** Authenticates as the last command of {@code taffrail} did. */
     GrowingLoad(List<GrowingNode> nodes) {
-        kafka = SignIn.present().settings();
+        kafka = CommandConfig.current().settings();
         kafka.put(
                 "bootstrap.servers",
                 nodes.stream().map(each -> each.kafka).collect(Collectors.joining(",")));
         kafka.put("delivery.timeout.ms", "300000");
         gateways = nodes.stream().map(each -> each.http).toList();
         HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-        SignIn.present().prepare(client);
+        CommandConfig.current().configureTls(client);
         http = client.build();
         producer = new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer());
         threads.scheduleWithFixedDelay(this::produce, 0, 20, TimeUnit.MILLISECONDS);

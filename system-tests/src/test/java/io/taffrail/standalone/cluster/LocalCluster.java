@@ -57,6 +57,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /**
      * A cluster that can run alongside that of {@link #up}.
+     *
      * @param shape the number of nodes of a kind, such as {@code --controllers 1}
      */
     static LocalCluster besideTheOther(Path directory, String... shape) {
@@ -129,8 +130,10 @@ public final class LocalCluster implements AutoCloseable {
     /** Runs a command of {@code taffrail cluster}, which must succeed. */
     public String run(String command, String... more) {
         Program run = taffrail(directory, command, more);
-        boolean isOnlyAsked = command.equals("status");
-        assertThat(run.exitCode() == 0 || isOnlyAsked).as("%s: %s", command, run.output()).isTrue();
+        boolean isOnlyRequested = command.equals("status");
+        assertThat(run.exitCode() == 0 || isOnlyRequested)
+                .as("%s: %s", command, run.output())
+                .isTrue();
         return run.output();
     }
 
@@ -221,10 +224,10 @@ public final class LocalCluster implements AutoCloseable {
      * broker.
      */
     int leaderByHttp(String topic) {
-        String answer =
+        String response =
                 Program.shell("curl -s -m 5 " + httpUrl(2) + "/topics/" + topic + "/partitions/0")
                         .output();
-        Matcher leader = LEADER.matcher(answer);
+        Matcher leader = LEADER.matcher(response);
         return leader.find() ? Integer.parseInt(leader.group(1)) : -1;
     }
 

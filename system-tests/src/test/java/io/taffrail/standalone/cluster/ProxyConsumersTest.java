@@ -130,22 +130,22 @@ class ProxyConsumersTest {
             records.append(i == first ? "" : ",")
                     .append("{\"value\":%d,\"partition\":%d}".formatted(i, i % 2));
         }
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 send("POST", "/topics/" + topic, JSON, "{\"records\":[" + records + "]}");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(answer.body()).doesNotContain("\"offset\":null");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body()).doesNotContain("\"offset\":null");
     }
 
     private static String post(String path, String body, int status) throws Exception {
-        HttpResponse<String> answer = send("POST", path, V2, body);
-        assertThat(answer.statusCode()).as("%s: %s", path, answer.body()).isEqualTo(status);
-        return answer.body();
+        HttpResponse<String> response = send("POST", path, V2, body);
+        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(status);
+        return response.body();
     }
 
     private static String get(String path) throws Exception {
-        HttpResponse<String> answer = send("GET", path, V2, "");
-        assertThat(answer.statusCode()).as("%s: %s", path, answer.body()).isEqualTo(200);
-        return answer.body();
+        HttpResponse<String> response = send("GET", path, V2, "");
+        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(200);
+        return response.body();
     }
 
     private static void delete(String path) throws Exception {

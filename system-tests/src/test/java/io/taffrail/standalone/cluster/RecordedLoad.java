@@ -62,10 +62,10 @@ final class RecordedLoad implements AutoCloseable {
         long number = sent.getAndIncrement();
         producer.send(
                 new ProducerRecord<>(partition.topic(), partition.partition(), null, number),
-                (metadata, failure) -> onAnswer(number, metadata, failure));
+                (metadata, failure) -> onResponse(number, metadata, failure));
     }
 
-    private void onAnswer(long number, RecordMetadata metadata, @Nullable Exception failure) {
+    private void onResponse(long number, RecordMetadata metadata, @Nullable Exception failure) {
         if (failure != null) {
             failed.incrementAndGet();
             return;

@@ -70,17 +70,17 @@ final class ShardWriter implements AutoCloseable {
     private void run() {
         try {
             Place place = look();
-            long refusedNs = 0;
+            long rejectedNs = 0;
             while (!isStopped) {
                 Errors error = write(place);
                 if (error == Errors.NONE) {
                     written.incrementAndGet();
-                    if (refusedNs != 0) {
-                        gapsMs.add((System.nanoTime() - refusedNs) / 1_000_000);
-                        refusedNs = 0;
+                    if (rejectedNs != 0) {
+                        gapsMs.add((System.nanoTime() - rejectedNs) / 1_000_000);
+                        rejectedNs = 0;
                     }
                 } else {
-                    refusedNs = refusedNs == 0 ? System.nanoTime() : refusedNs;
+                    rejectedNs = rejectedNs == 0 ? System.nanoTime() : rejectedNs;
                     place = look();
                 }
             }
@@ -97,7 +97,7 @@ final class ShardWriter implements AutoCloseable {
                                         new MetadataRequestData.MetadataRequestTopic()
                                                 .setName(TOPIC)))
                         .setAllowAutoTopicCreation(false);
-        var answer =
+        var response =
                 client.send(
                                 new NodeAddress("127.0.0.1", cluster.brokerPort(1)),
                                 0,
@@ -105,13 +105,13 @@ final class ShardWriter implements AutoCloseable {
                                 TIMEOUT_MS,
                                 MetadataResponseData.class)
                         .get(10, TimeUnit.SECONDS);
-        var topic = answer.topics().iterator().next();
+        var topic = response.topics().iterator().next();
         var partition =
                 topic.partitions().stream()
                         .filter(each -> each.partitionIndex() == shard)
                         .findFirst()
                         .orElseThrow();
-        var leader = answer.brokers().find(partition.leaderId());
+        var leader = response.brokers().find(partition.leaderId());
         return new Place(
                 topic.topicId(),
                 new NodeAddress(leader.host(), leader.port()),
@@ -134,11 +134,11 @@ final class ShardWriter implements AutoCloseable {
                         .setAcks((short) -1)
                         .setTimeoutMs(TIMEOUT_MS)
                         .setTopicData(topics);
-        var answer =
+        var response =
                 client.send(place.leader(), 0, request, TIMEOUT_MS, ProduceResponseData.class)
                         .get(10, TimeUnit.SECONDS);
         return Errors.forCode(
-                answer.responses().iterator().next().partitionResponses().getFirst().errorCode());
+                response.responses().iterator().next().partitionResponses().getFirst().errorCode());
     }
 
     private static ByteBuffer batch(int leaderEpoch) {

@@ -50,6 +50,7 @@ final class StatefulApps {
 
     /**
      * Restarts both, checks the state of the previous round, and adds to it.
+     *
      * @param duration how long to keep overwriting the values of keys
      */
     void round(Duration duration) throws Exception {

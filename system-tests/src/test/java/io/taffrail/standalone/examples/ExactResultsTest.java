@@ -89,6 +89,7 @@ class ExactResultsTest {
 
     /**
      * Each process is killed while records are written.
+     *
      * @return the number of records written
      */
     private static int sellWhileProcessesDie(

@@ -106,6 +106,7 @@ final class Example implements AutoCloseable {
     /**
      * Compiles and starts the program as {@code mvn} would, in a third of the time. The tests
      * tagged {@code swarm} run Maven itself.
+     *
      * @param libraries the class path that its {@code pom.xml} would produce
      */
     Example withoutMaven(String mainClass, String libraries) {

@@ -228,8 +228,8 @@ class BadInputTest {
                                 10_000,
                                 ProduceResponseData.class)
                         .get(15, TimeUnit.SECONDS);
-        var answer = response.responses().iterator().next().partitionResponses().getFirst();
-        return Errors.forCode(answer.errorCode());
+        var result = response.responses().iterator().next().partitionResponses().getFirst();
+        return Errors.forCode(result.errorCode());
     }
 
     private static void flip(ByteBuffer batch, int at) {

@@ -54,7 +54,7 @@ class DiskTest {
                     }
                     await().atMost(SOON)
                             .untilAsserted(() ->
-                                    assertThat(refusal(single, onSmall))
+                                    assertThat(rejection(single, onSmall))
                                             .isInstanceOf(KafkaStorageException.class));
                     assertThat(sent.getFirst().isDone())
                             .as("acknowledged while there was room")
@@ -91,7 +91,7 @@ class DiskTest {
 
                 disk.breakDown();
 
-                assertThat(refusal(producer, onBroken)).isInstanceOf(KafkaStorageException.class);
+                assertThat(rejection(producer, onBroken)).isInstanceOf(KafkaStorageException.class);
                 for (int i = 1; i <= 20; i++) {
                     assertThat(producer.send(record(onLarge, i)).get().offset()).isEqualTo(i);
                 }
@@ -108,7 +108,7 @@ class DiskTest {
             throws Exception {
         try (var node = start(disk);
                 var producer = producer(node, false)) {
-            assertThat(refusal(producer, onBroken)).isInstanceOf(KafkaStorageException.class);
+            assertThat(rejection(producer, onBroken)).isInstanceOf(KafkaStorageException.class);
             assertThat(producer.send(record(onLarge, 1)).get().offset()).isEqualTo(21);
             assertThat(topicOn(node, directory.resolve("large"))).isNotNull();
         }
@@ -149,7 +149,7 @@ class DiskTest {
     }
 
     /** The error of a producer that does not retry, or null if its record was accepted. */
-    private static Throwable refusal(KafkaProducer<byte[], byte[]> producer, String topic)
+    private static Throwable rejection(KafkaProducer<byte[], byte[]> producer, String topic)
             throws InterruptedException {
         try {
             producer.send(record(topic, -1)).get();

@@ -7,12 +7,15 @@ import java.util.List;
 
 /**
  * A client library that the tests run unmodified in consumer groups, each as a small separate
- * program. A program is started with the bootstrap servers and reads commands, one per line: <ul>
- * <li>{@code produce TOPIC FIRST COUNT} appends the numbers from FIRST on, each keyed by its value
- * modulo twelve, and prints {@code produced COUNT} when all are acknowledged; <li>{@code consume
- * TOPIC GROUP} joins the group, reads from the start if nothing is committed, and prints {@code
- * assigned PARTITION…} whenever that changes, and {@code record PARTITION OFFSET KEY VALUE}. On
- * SIGTERM it commits, leaves and exits. </ul>
+ * program. A program is started with the bootstrap servers and reads commands, one per line:
+ *
+ * <ul>
+ *   <li>{@code produce TOPIC FIRST COUNT} appends the numbers from FIRST on, each keyed by its
+ *       value modulo twelve, and prints {@code produced COUNT} when all are acknowledged;
+ *   <li>{@code consume TOPIC GROUP} joins the group, reads from the start if nothing is committed,
+ *       and prints {@code assigned PARTITION…} whenever that changes, and {@code record PARTITION
+ *       OFFSET KEY VALUE}. On SIGTERM it commits, leaves and exits.
+ * </ul>
  *
  * <p>Some libraries are Debian's packages: python3-confluent-kafka 1.7.0, python3-kafka 2.0.2 and
  * kafka-go 0.2.1, which support only classic groups. That kafka-go always sends Produce 2 and Fetch

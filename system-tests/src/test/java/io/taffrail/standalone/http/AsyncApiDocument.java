@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
-import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
+import io.taffrail.schema.format.SchemaViolation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -59,6 +59,7 @@ final class AsyncApiDocument {
 
     /**
      * The schemas that describe the frame, named as in {@link #frames}.
+     *
      * @param action the gateway's action: send or receive
      */
     List<String> matches(String address, String action, JsonNode frame) throws InvalidSchema {
@@ -113,7 +114,7 @@ final class AsyncApiDocument {
                     .codec()
                     .encode(bytes, 0, bytes.length, 0);
             return true;
-        } catch (Misfit mismatch) {
+        } catch (SchemaViolation mismatch) {
             return false;
         }
     }

@@ -46,7 +46,7 @@ class LauncherTest {
         String[] options = {"--data", data, "--http-port", "" + http, "--kafka-port", "" + kafka};
         Process first = up("first.log", options);
         assertThat(post(http, "kept")).contains("\"offset\":0");
-        assertThat(refused(options)).contains("another node is using the data in " + data);
+        assertThat(rejected(options)).contains("another node is using the data in " + data);
         first.destroy();
         assertThat(first.waitFor(30, TimeUnit.SECONDS)).isTrue();
 
@@ -83,7 +83,7 @@ class LauncherTest {
     void aPortInUseIsReported() throws Exception {
         try (var taken = new ServerSocket(0)) {
             assertThat(
-                            refused(
+                            rejected(
                                     "--data",
                                     directory.resolve("d").toString(),
                                     "--http-port",
@@ -95,7 +95,7 @@ class LauncherTest {
     }
 
     /** The error message of a start that must fail. */
-    private static String refused(String... options) {
+    private static String rejected(String... options) {
         Program failed =
                 Program.run(
                         Stream.concat(Stream.of(LAUNCHER, "up"), Stream.of(options))

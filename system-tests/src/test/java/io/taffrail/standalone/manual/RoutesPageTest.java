@@ -2,8 +2,8 @@ package io.taffrail.standalone.manual;
 
 import static java.util.Comparator.comparing;
 
-import io.taffrail.gateway.http.route.Need;
 import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteRequirement;
 import io.taffrail.gateway.http.route.RouteTable;
 import java.io.IOException;
 import java.util.Locale;
@@ -27,7 +27,7 @@ class RoutesPageTest {
                                         .formatted(
                                                 route.pattern(),
                                                 route.method(),
-                                                permission(route.need()),
+                                                permission(route.requirement()),
                                                 route.parameters().stream()
                                                         .map(name -> "`" + name + "`")
                                                         .collect(Collectors.joining(", ")),
@@ -42,17 +42,18 @@ class RoutesPageTest {
         return !route.method().equals("*");
     }
 
-    private static String permission(Need need) {
+    private static String permission(RouteRequirement need) {
         return switch (need) {
-            case Need.Nothing _ -> "None";
-            case Need.User _ -> "Any authenticated user";
-            case Need.Right(var operation, var _, var variable) when variable == null ->
+            case RouteRequirement.Public _ -> "None";
+            case RouteRequirement.Authenticated _ -> "Any authenticated user";
+            case RouteRequirement.Permission(var operation, var _, var variable)
+                    when variable == null ->
                     operation + " on the cluster";
-            case Need.Right(var operation, var _, var variable) ->
+            case RouteRequirement.Permission(var operation, var _, var variable) ->
                     "%s on `{%s}`".formatted(operation, variable);
-            case Need.Listed(var operation, var kind) ->
+            case RouteRequirement.Filtered(var operation, var kind) ->
                     "Results are filtered by %s on each %s".formatted(operation, noun(kind));
-            case Need.InBody(var operation, var kind) ->
+            case RouteRequirement.InBody(var operation, var kind) ->
                     kind.name().equals("CLUSTER")
                             ? operation + " on the resources in the request"
                             : "%s on each %s in the request".formatted(operation, noun(kind));

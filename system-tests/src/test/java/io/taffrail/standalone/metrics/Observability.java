@@ -23,6 +23,7 @@ final class Observability {
 
     /**
      * One query of a panel.
+     *
      * @param expression the Prometheus expression, with every variable set to select everything
      */
     record Query(String panel, String expression) {}

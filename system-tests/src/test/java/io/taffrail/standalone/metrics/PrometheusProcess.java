@@ -26,6 +26,7 @@ final class PrometheusProcess implements AutoCloseable {
 
     /**
      * Uses the shipped rules, and scrapes every second.
+     *
      * @param clusters the targets of each cluster, as host:port, by cluster name
      */
     PrometheusProcess(Path directory, Map<String, List<String>> clusters) throws IOException {

@@ -4,7 +4,7 @@ import static io.taffrail.protocol.wire.QueueCommand.BY_SETTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
@@ -46,15 +46,15 @@ class WorkQueueTest {
         context.setAccessible(true);
         return ((ApplicationContext) context.get(node))
                 .getBean(WorkQueue.Directory.class)
-                .of(topic, group, Access.toEverything(new Caller(Principal.node(""), "")));
+                .of(topic, group, Access.unrestricted(new Caller(Principal.node(""), "")));
     }
 
-    static <T> T value(CompletableFuture<Answer<T>> answer) {
-        return value(answer.join());
+    static <T> T value(CompletableFuture<CallResult<T>> response) {
+        return value(response.join());
     }
 
-    static <T> T value(Answer<T> answer) {
-        return answer.fold(
+    static <T> T value(CallResult<T> response) {
+        return response.fold(
                 Function.identity(),
                 why -> {
                     throw new AssertionError(why);

@@ -1,7 +1,7 @@
 package io.taffrail.standalone.settings;
 
 import io.taffrail.kernel.config.BrokerConfigs;
-import io.taffrail.kernel.config.ConfigBound;
+import io.taffrail.kernel.config.ConfigConstraint;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigType;
 import io.taffrail.kernel.config.ConfigUse;
@@ -40,7 +40,7 @@ final class KafkaTables {
         rows.append(
                 "| Broker setting | Topic setting | Default | Values | Description |\n|---|---|---|---|---|\n");
         for (ConfigKey key : TopicConfigs.all().keys()) {
-            if (!(key.bound() instanceof ConfigBound.Only)) {
+            if (!(key.constraint() instanceof ConfigConstraint.Only)) {
                 rows.append(
                         "| %s | `%s` | %s | %s | %s |\n"
                                 .formatted(
@@ -119,12 +119,12 @@ final class KafkaTables {
     /** The settings that Taffrail does not support, or configures differently. */
     static String missing() {
         var names = new LinkedHashMap<String, List<String>>();
-        SettingsReview.absent()
+        SettingsReview.unsupported()
                 .forEach((remedy, settings) ->
                         names.put(
                                 remedy,
                                 settings.stream()
-                                        .filter(name -> !StartSettings.isOfNode(name))
+                                        .filter(name -> !StartSettings.isNodeSetting(name))
                                         .map(name -> name.endsWith(".") ? name + "*" : name)
                                         .toList()));
         names.values().removeIf(List::isEmpty);
@@ -175,17 +175,17 @@ final class KafkaTables {
     }
 
     private static String values(ConfigKey key) {
-        return switch (key.bound()) {
-            case ConfigBound.Any _ -> key.type() == ConfigType.BOOLEAN ? "true, false" : "any";
-            case ConfigBound.Replicas _ -> "`partition:broker` pairs, `*`";
-            case ConfigBound.Range range ->
+        return switch (key.constraint()) {
+            case ConfigConstraint.Any _ -> key.type() == ConfigType.BOOLEAN ? "true, false" : "any";
+            case ConfigConstraint.Replicas _ -> "`partition:broker` pairs, `*`";
+            case ConfigConstraint.Range range ->
                     range.max() == Double.MAX_VALUE
                             ? "at least " + plain(range.min())
                             : plain(range.min()) + " to " + plain(range.max());
-            case ConfigBound.GroupDurations _ -> "GROUP=MILLISECONDS";
-            case ConfigBound.OneOf words -> String.join(", ", words.allowed());
-            case ConfigBound.AnyOf words -> String.join(", ", words.allowed());
-            case ConfigBound.Only only -> only.value();
+            case ConfigConstraint.GroupDurations _ -> "GROUP=MILLISECONDS";
+            case ConfigConstraint.OneOf words -> String.join(", ", words.allowed());
+            case ConfigConstraint.AnyOf words -> String.join(", ", words.allowed());
+            case ConfigConstraint.Only only -> only.value();
         };
     }
 

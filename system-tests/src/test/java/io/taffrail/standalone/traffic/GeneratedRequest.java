@@ -35,7 +35,7 @@ final class GeneratedRequest {
 
     /**
      * @param value for a list, its length; an {@link IntFunction} receives the index in the long
-     * list
+     *     list
      */
     GeneratedRequest with(String field, Object value) {
         values.put(field, value);

@@ -13,11 +13,16 @@ import java.util.List;
 /**
  * A client library whose transactions the tests use, unmodified, each as a small separate program.
  * A program is started with the bootstrap servers and a transactional id, prints {@code ready} when
- * it has its producer id, and responds to each input line with one line: <ul> <li>{@code begin
- * TOPIC VALUE} begins a transaction, sends a record and prints {@code open}; <li>{@code commit}
- * prints {@code committed}, or {@code fenced} if another producer has taken the id; <li>{@code
- * abort} prints {@code aborted}; <li>{@code copy SOURCE GROUP TARGET COUNT} copies records and
- * commits the group's offset in one transaction, and prints {@code copied}. </ul>
+ * it has its producer id, and responds to each input line with one line:
+ *
+ * <ul>
+ *   <li>{@code begin TOPIC VALUE} begins a transaction, sends a record and prints {@code open};
+ *   <li>{@code commit} prints {@code committed}, or {@code fenced} if another producer has taken
+ *       the id;
+ *   <li>{@code abort} prints {@code aborted};
+ *   <li>{@code copy SOURCE GROUP TARGET COUNT} copies records and commits the group's offset in one
+ *       transaction, and prints {@code copied}.
+ * </ul>
  */
 enum TransactionalClient {
     JAVA(
@@ -56,10 +61,10 @@ enum TransactionalClient {
     record Running(Process process, BufferedReader said, Writer told) implements AutoCloseable {
 
         /** Sends a command, and waits for the expected response. */
-        void tell(String line, String answer) throws IOException {
+        void tell(String line, String response) throws IOException {
             told.write(line + "\n");
             told.flush();
-            hear(answer);
+            hear(response);
         }
 
         private void hear(String expected) throws IOException {

@@ -16,20 +16,20 @@ import java.util.Set;
  */
 public final class AbortedFilter {
 
-    private final PriorityQueue<AbortedTransaction> coming =
+    private final PriorityQueue<AbortedTransaction> pending =
             new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
     private final Set<Long> producers = new HashSet<>();
     private final BatchHeader header = new BatchHeader();
 
     public AbortedFilter(List<AbortedTransaction> aborted) {
-        coming.addAll(aborted);
+        pending.addAll(aborted);
     }
 
     /** Whether the application sees the next batch, which starts at the given position. */
-    public boolean shows(ByteBuffer batches, int at) {
+    public boolean isVisible(ByteBuffer batches, int at) {
         header.wrap(batches, at);
-        while (!coming.isEmpty() && coming.element().firstOffset() <= header.lastOffset()) {
-            producers.add(coming.remove().producerId());
+        while (!pending.isEmpty() && pending.element().firstOffset() <= header.lastOffset()) {
+            producers.add(pending.remove().producerId());
         }
         if (header.isControl()) {
             TransactionMarker marker = TransactionMarker.in(batches, at);

@@ -33,7 +33,7 @@ public final class ClusterChecker {
     /** The brokers that lost their disk, each with its node epoch at that time. */
     private final Map<Integer, Long> wiped = new HashMap<>();
 
-    private boolean wasOneWiped;
+    private boolean wasAnyWiped;
     private MetadataImage image = MetadataImage.EMPTY;
 
     public ClusterChecker(int brokers, int partitions, int minInSync) {
@@ -59,7 +59,7 @@ public final class ClusterChecker {
     /**
      * Records that a process has exited. Its logs are unknown until the next process opens them.
      */
-    void onEnd(int broker) {
+    void onExit(int broker) {
         for (SeenReplica each : replicas[broker]) {
             each.partition = null;
             each.seen = null;
@@ -72,30 +72,30 @@ public final class ClusterChecker {
     void onWipe(int broker) {
         mark(CoveredPath.WIPED);
         wiped.put(broker, epochOf(image, broker));
-        wasOneWiped = true;
+        wasAnyWiped = true;
         for (SeenReplica each : replicas[broker]) {
             each.durableEnd = 0;
             each.comparedUpTo = 0;
-            each.endBefore = 0;
+            each.previousEnd = 0;
         }
     }
 
     /** A record was damaged, so the content of the broker's logs is unknown. */
-    void onRot(int broker) {
+    void onCorruption(int broker) {
         mark(CoveredPath.ROTTED);
         for (int p = 0; p < committed.length; p++) {
             replicas[broker][p].comparedUpTo = 0;
-            replicas[broker][p].rotBefore = committed[p].size();
+            replicas[broker][p].corruptBefore = committed[p].size();
         }
     }
 
     /** Whether a damaged record is still unrepaired. */
-    boolean hasRot() {
+    boolean hasCorruption() {
         for (int id = 1; id < replicas.length; id++) {
             for (int p = 0; p < committed.length; p++) {
                 SeenReplica replica = replicas[id][p];
                 PartitionView view = replica.seen;
-                if (replica.hasRot() && view != null && view.leaderEpoch() >= 0) {
+                if (replica.hasCorruption() && view != null && view.leaderEpoch() >= 0) {
                     compare(
                             id,
                             p,
@@ -103,7 +103,7 @@ public final class ClusterChecker {
                             view,
                             Math.min(view.highWatermark(), committed[p].size()));
                 }
-                if (replica.hasRot()) {
+                if (replica.hasCorruption()) {
                     return true;
                 }
             }
@@ -112,14 +112,14 @@ public final class ClusterChecker {
     }
 
     /** Whether the controllers still rely on a lost disk. */
-    boolean isCountedOnInVain() {
+    boolean reliesOnLostDisk() {
         return !wiped.isEmpty();
     }
 
     /**
      * Once a broker has registered with a new disk, the controllers must not rely on the old one.
      */
-    private void forgiveTheWiped(MetadataImage next) {
+    private void forgetReregistered(MetadataImage next) {
         wiped.entrySet().removeIf(each -> each.getValue() != epochOf(next, each.getKey()));
     }
 
@@ -134,18 +134,18 @@ public final class ClusterChecker {
             PartitionImage before = image.partition(TOPIC, p);
             PartitionImage now = next.partition(TOPIC, p);
             if (now != null && now != before) {
-                checkAgreed(now);
+                checkMetadata(now);
                 if (before != null) {
                     markChange(before, now);
                 }
             }
         }
         image = next;
-        forgiveTheWiped(next);
-        checkWhoMayLead();
+        forgetReregistered(next);
+        checkElectableReplicas();
     }
 
-    private static void checkAgreed(PartitionImage now) {
+    private static void checkMetadata(PartitionImage now) {
         if (!now.replicas().containsAll(now.isr()) || !now.replicas().containsAll(now.elr())) {
             throw new Violation(
                     "ISR %s and ELR %s are not among the replicas", now.isr(), now.elr());
@@ -170,27 +170,27 @@ public final class ClusterChecker {
     }
 
     /** Checks every replica that has changed. Call it after each event. */
-    void look(List<SimBroker> brokers) {
-        boolean isNews = false;
+    void check(List<SimBroker> brokers) {
+        boolean hasChanged = false;
         for (SimBroker broker : brokers) {
-            BrokerLife life = broker.life();
+            SimBrokerIncarnation life = broker.incarnation();
             Partitions here = life == null ? null : life.partitions();
             if (here == null) {
                 continue;
             }
             for (int p = 0; p < committed.length; p++) {
-                isNews |= look(broker, here, p);
+                hasChanged |= check(broker, here, p);
             }
         }
-        if (isNews) {
-            checkWhoMayLead();
+        if (hasChanged) {
+            checkElectableReplicas();
         }
     }
 
-    private boolean look(SimBroker broker, Partitions here, int p) {
+    private boolean check(SimBroker broker, Partitions here, int p) {
         SeenReplica replica = replicas[broker.id()][p];
-        if (replica.life != broker.lives()) {
-            replica.life = broker.lives();
+        if (replica.incarnation != broker.incarnationCount()) {
+            replica.incarnation = broker.incarnationCount();
             replica.partition = null;
             replica.seen = null;
         }
@@ -204,49 +204,49 @@ public final class ClusterChecker {
         markGrowth(replica, view);
         replica.seen = view;
         replica.durableEnd = view.log().syncedOffset();
-        replica.endBefore = view.log().endOffset();
+        replica.previousEnd = view.log().endOffset();
         replica.comparedUpTo = Math.min(replica.comparedUpTo, view.log().endOffset());
         if (view.leaderEpoch() >= 0) {
-            checkShown(broker.id(), p, replica, view);
+            checkVisible(broker.id(), p, replica, view);
         }
         return true;
     }
 
     private void markGrowth(SeenReplica replica, PartitionView view) {
-        if (view.log().endOffset() < replica.endBefore) {
+        if (view.log().endOffset() < replica.previousEnd) {
             mark(replica.seen == null ? CoveredPath.UNSYNCED_LOST : CoveredPath.TRUNCATED);
         }
     }
 
-    private void checkShown(int broker, int p, SeenReplica replica, PartitionView view) {
+    private void checkVisible(int broker, int p, SeenReplica replica, PartitionView view) {
         VisibleRecords all = committed[p];
-        long shown = view.highWatermark();
+        long visibleEnd = view.highWatermark();
         if (view.isLeader()) {
-            all.led(broker, view.leaderEpoch(), shown, view.isSettled());
+            all.observeLeader(broker, view.leaderEpoch(), visibleEnd, view.isSettled());
         }
-        if (shown > all.size()) {
+        if (visibleEnd > all.size()) {
             if (!view.isLeader()) {
                 throw new Violation(
                         "broker %d follows partition %d and shows %d records, where no leader has shown more than %d",
-                        broker, p, shown, all.size());
+                        broker, p, visibleEnd, all.size());
             }
             compare(broker, p, replica, view, all.size());
-            show(p, replica, view, shown);
+            addVisible(p, replica, view, visibleEnd);
         }
-        compare(broker, p, replica, view, Math.min(shown, all.size()));
+        compare(broker, p, replica, view, Math.min(visibleEnd, all.size()));
     }
 
-    private void show(int p, SeenReplica replica, PartitionView view, long upTo) {
+    private void addVisible(int p, SeenReplica replica, PartitionView view, long upTo) {
         VisibleRecords all = committed[p];
         try {
             LogReading.forEach(
                     view.log(), all.size(), upTo, (offset, value, epoch) -> all.add(value, epoch));
-            if (!replica.hasRot()) {
+            if (!replica.hasCorruption()) {
                 replica.comparedUpTo = all.size();
             }
             checkOnDisks(p, all.size());
         } catch (DamagedLogException e) {
-            onRotFound(replica, e);
+            onCorruptionFound(replica, e);
         }
     }
 
@@ -261,14 +261,14 @@ public final class ClusterChecker {
                                 committed[p].compare(broker, offset, value, epoch));
                 replica.comparedUpTo = upTo;
             } catch (DamagedLogException e) {
-                onRotFound(replica, e);
+                onCorruptionFound(replica, e);
             }
         }
     }
 
     /** A damaged batch is never sent to a reader, and a later read finds it repaired. */
-    private void onRotFound(SeenReplica replica, DamagedLogException e) {
-        if (!replica.hasRot()) {
+    private void onCorruptionFound(SeenReplica replica, DamagedLogException e) {
+        if (!replica.hasCorruption()) {
             throw new Violation("an undamaged record cannot be read: %s", e);
         }
         mark(CoveredPath.ROT_FOUND);
@@ -284,7 +284,7 @@ public final class ClusterChecker {
             copies += replicas[id][p].durableEnd >= end ? 1 : 0;
         }
         // A copy may be lost immediately after it was counted.
-        if (copies < minInSync - (wasOneWiped ? 1 : 0)) {
+        if (copies < minInSync - (wasAnyWiped ? 1 : 0)) {
             throw new Violation(
                     "partition %d shows %d records that are on the disks of %d brokers, and min.insync.replicas is %d",
                     p, end, copies, minInSync);
@@ -292,28 +292,28 @@ public final class ClusterChecker {
     }
 
     /** Checks that every electable replica has all visible records on its disk. */
-    private void checkWhoMayLead() {
+    private void checkElectableReplicas() {
         for (int p = 0; p < committed.length; p++) {
             PartitionImage agreed = image.partition(TOPIC, p);
             if (agreed == null) {
                 continue;
             }
             for (int id = 1; id < replicas.length; id++) {
-                if (mayLead(agreed, id) && !wiped.containsKey(id)) {
+                if (isElectable(agreed, id) && !wiped.containsKey(id)) {
                     checkHasAll(id, p, agreed);
                 }
             }
         }
     }
 
-    private static boolean mayLead(PartitionImage agreed, int id) {
+    private static boolean isElectable(PartitionImage agreed, int id) {
         return agreed.isr().contains(id) || agreed.elr().contains(id);
     }
 
     private void checkHasAll(int id, int p, PartitionImage agreed) {
         SeenReplica replica = replicas[id][p];
-        int shown = committed[p].size();
-        if (replica.durableEnd < shown) {
+        int visibleEnd = committed[p].size();
+        if (replica.durableEnd < visibleEnd) {
             throw new Violation(
                     "broker %d may lead partition %d (ISR %s, ELR %s, epoch %d), has %d records on its disk, and %d were shown",
                     id,
@@ -322,17 +322,18 @@ public final class ClusterChecker {
                     agreed.elr(),
                     agreed.leaderEpoch(),
                     replica.durableEnd,
-                    shown);
+                    visibleEnd);
         }
         PartitionView seen = replica.seen;
         boolean isReadable = seen != null && seen.leaderEpoch() >= 0;
-        if (seen != null && isReadable && replica.comparedUpTo < shown) {
-            compare(id, p, replica, seen, shown);
+        if (seen != null && isReadable && replica.comparedUpTo < visibleEnd) {
+            compare(id, p, replica, seen, visibleEnd);
         }
     }
 
     /**
      * Checks the records of a successful produce response.
+     *
      * @param offset the offset of the first record
      */
     void acknowledged(int p, long offset, long[] values) {
@@ -352,12 +353,12 @@ public final class ClusterChecker {
     }
 
     /** Whether every replica has exactly the visible records. */
-    boolean isEverywhere(int p) {
+    boolean isFullyReplicated(int p) {
         for (int id = 1; id < replicas.length; id++) {
             PartitionView view = replicas[id][p].seen;
             boolean hasAll =
                     view != null
-                            && !replicas[id][p].hasRot()
+                            && !replicas[id][p].hasCorruption()
                             && view.log().endOffset() == committed[p].size()
                             && view.highWatermark() == committed[p].size();
             if (!hasAll) {
@@ -369,11 +370,11 @@ public final class ClusterChecker {
 
     /** Describes the last observed state of every replica, for failure messages. */
     String describe(int p) {
-        var told = new StringBuilder("shown " + committed[p].size());
+        var description = new StringBuilder("shown " + committed[p].size());
         for (int id = 1; id < replicas.length; id++) {
             PartitionView view = replicas[id][p].seen;
-            told.append(", broker ").append(id).append(": ");
-            told.append(
+            description.append(", broker ").append(id).append(": ");
+            description.append(
                     view == null
                             ? "nothing"
                             : "end %d, durable %d, high watermark %d, epoch %d%s"
@@ -384,6 +385,6 @@ public final class ClusterChecker {
                                             view.leaderEpoch(),
                                             view.isLeader() ? " (leads)" : ""));
         }
-        return told.toString();
+        return description.toString();
     }
 }

@@ -26,10 +26,10 @@ public final class ClusterSimulation {
     private final SimScheduler scheduler;
     private final ClusterChecker checker;
     private final SimWorld world;
-    private final Faults faults;
+    private final SimFaults faults;
     private final List<SimProducer> producers = new ArrayList<>();
     private final int partitions;
-    private final long stormMs;
+    private final long faultPhaseMs;
     private final int minInSync;
     private final boolean isCompacted;
     private long events;
@@ -39,11 +39,11 @@ public final class ClusterSimulation {
         isCompacted = seed % 4 == 3;
         partitions = 1 + random.nextInt(2);
         minInSync = 1 + random.nextInt(2);
-        stormMs = 1_000 + random.nextInt(5_000);
+        faultPhaseMs = 1_000 + random.nextInt(5_000);
         checker = new ClusterChecker(BROKERS, partitions, minInSync);
         world = SimWorld.of(random, BROKERS, checker, isCompacted);
         scheduler = world.scheduler();
-        faults = new Faults(world, new Random(random.nextLong()));
+        faults = new SimFaults(world, new Random(random.nextLong()));
         int writers = partitions + random.nextInt(3);
         for (int i = 1; i <= writers; i++) {
             producers.add(
@@ -60,16 +60,16 @@ public final class ClusterSimulation {
     /** Runs the simulation and returns how often each path was covered. */
     public Map<CoveredPath, Integer> run() {
         begin();
-        long endNs = scheduler.nowNs() + stormMs * MS;
-        long strikeEveryMs = 100 + random.nextInt(1_500);
-        writeOn(endNs);
-        strikeOn(endNs, strikeEveryMs);
+        long endNs = scheduler.nowNs() + faultPhaseMs * MS;
+        long faultIntervalMs = 100 + random.nextInt(1_500);
+        writeUntil(endNs);
+        injectFaultsUntil(endNs, faultIntervalMs);
         while (scheduler.nowNs() < endNs) {
             step();
         }
         faults.heal();
         producers.forEach(SimProducer::stop);
-        settle();
+        awaitConvergence();
         for (int p = 0; isCompacted && p < partitions; p++) {
             CompactedRecords.check(world, p);
         }
@@ -131,30 +131,30 @@ public final class ClusterSimulation {
                 });
     }
 
-    private void writeOn(long untilNs) {
+    private void writeUntil(long untilNs) {
         if (scheduler.nowNs() < untilNs) {
             producers.get(random.nextInt(producers.size())).write();
-            scheduler.after(1 + random.nextLong(40 * MS), () -> writeOn(untilNs));
+            scheduler.after(1 + random.nextLong(40 * MS), () -> writeUntil(untilNs));
         }
     }
 
-    private void strikeOn(long untilNs, long everyMs) {
+    private void injectFaultsUntil(long untilNs, long everyMs) {
         scheduler.after(
                 1 + random.nextLong(2 * everyMs * MS),
                 () -> {
                     if (scheduler.nowNs() < untilNs) {
-                        faults.strike();
-                        strikeOn(untilNs, everyMs);
+                        faults.inject();
+                        injectFaultsUntil(untilNs, everyMs);
                     }
                 });
     }
 
     /** After the faults have ended, waits until every replica has all acknowledged records. */
-    private void settle() {
-        await("the cluster to heal", HEAL_MS_MAX, this::isAtRest);
+    private void awaitConvergence() {
+        await("the cluster to heal", HEAL_MS_MAX, this::hasConverged);
     }
 
-    private boolean isAtRest() {
+    private boolean hasConverged() {
         if (!producers.stream().allMatch(SimProducer::isDone)) {
             return false;
         }
@@ -163,7 +163,7 @@ public final class ClusterSimulation {
             if (agreed == null || !agreed.hasLeader() || agreed.isr().size() < BROKERS) {
                 return false;
             }
-            if (checker.hasRot() || !checker.isEverywhere(p)) {
+            if (checker.hasCorruption() || !checker.isFullyReplicated(p)) {
                 return false;
             }
         }
@@ -171,9 +171,9 @@ public final class ClusterSimulation {
     }
 
     /** Runs until the condition holds, and fails after the timeout. */
-    private void await(String what, long timeoutMs, BooleanSupplier isSo) {
+    private void await(String what, long timeoutMs, BooleanSupplier condition) {
         long untilNs = scheduler.nowNs() + timeoutMs * MS;
-        for (int i = 0; i % 50 != 0 || !isSo.getAsBoolean(); i++) {
+        for (int i = 0; i % 50 != 0 || !condition.getAsBoolean(); i++) {
             if (scheduler.nowNs() > untilNs) {
                 throw new Violation("waited %d ms in vain for %s: %s", timeoutMs, what, describe());
             }
@@ -182,10 +182,11 @@ public final class ClusterSimulation {
     }
 
     private String describe() {
-        var told = new StringBuilder();
+        var description = new StringBuilder();
         for (int p = 0; p < partitions; p++) {
             PartitionImage agreed = world.controllers().image().partition(ClusterChecker.TOPIC, p);
-            told.append(
+            description
+                    .append(
                             agreed == null
                                     ? ""
                                     : "%d: leader %d, epoch %d, ISR %s, ELR %s, "
@@ -198,12 +199,12 @@ public final class ClusterSimulation {
                     .append(checker.describe(p))
                     .append("; ");
         }
-        return told.append(producers).toString();
+        return description.append(producers).toString();
     }
 
     private void step() {
         scheduler.step();
-        checker.look(world.brokers());
+        checker.check(world.brokers());
         events++;
     }
 }

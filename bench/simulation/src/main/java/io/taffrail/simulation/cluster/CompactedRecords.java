@@ -20,7 +20,7 @@ final class CompactedRecords {
     /** Checks the logs of all brokers, which must have converged. */
     static void check(SimWorld world, int partition) {
         for (SimBroker broker : world.brokers()) {
-            BrokerLife life = broker.life();
+            SimBrokerIncarnation life = broker.incarnation();
             Partitions here = life == null ? null : life.partitions();
             Partition found = here == null ? null : here.find(ClusterChecker.TOPIC, partition);
             PartitionView view = found == null ? null : found.view();

@@ -7,7 +7,7 @@ enum CoveredPath {
     /** A process was killed while its machine kept running. */
     KILLED,
     PAUSED,
-    CUT,
+    NETWORK_PARTITION,
     LOSSY,
     SLOW_DISK,
     DISK_FAILED,
@@ -29,14 +29,14 @@ enum CoveredPath {
     /** A crash lost unsynced records. */
     UNSYNCED_LOST,
     /** A retried batch was acknowledged with its original offset. */
-    DUPLICATE_ANSWERED,
+    DUPLICATE_ACKNOWLEDGED,
     /** A batch was sent to a deposed leader. */
-    STALE_LEADER_REFUSED,
+    STALE_LEADER_REJECTED,
     TOO_FEW_IN_SYNC,
     /** A broker that had been paused refreshed its metadata before it continued. */
     BROKER_DOUBTED_ITSELF,
     /** An isolated leader rejected clients. */
-    LEADER_CUT_OFF,
+    LEADER_ISOLATED,
     /** Compaction rewrote a segment without its superseded records. */
     COMPACTED
 }

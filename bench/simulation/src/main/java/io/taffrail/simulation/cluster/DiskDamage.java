@@ -20,9 +20,10 @@ public final class DiskDamage {
      * Flips a bit in the records of a batch. Headers are spared, because a damaged header at the
      * end of a log would prevent it from opening. Only replicated records are damaged, because
      * others were never acknowledged.
+     *
      * @return whether there was a record to damage
      */
-    static boolean strike(SimDisk disk, Random random, IntToLongFunction committed) {
+    static boolean corrupt(SimDisk disk, Random random, IntToLongFunction committed) {
         List<Path> logs =
                 disk.allFiles().stream()
                         .filter(path -> path.toString().endsWith(".log"))
@@ -34,11 +35,11 @@ public final class DiskDamage {
             return false;
         }
         Path file = logs.get(random.nextInt(logs.size()));
-        return strike(disk, random, file, committed.applyAsLong(partitionOf(file)));
+        return corrupt(disk, random, file, committed.applyAsLong(partitionOf(file)));
     }
 
     /** Flips a bit in a record of one segment, below the given offset. */
-    public static boolean strike(SimDisk disk, Random random, Path file, long upToOffset) {
+    public static boolean corrupt(SimDisk disk, Random random, Path file, long upToOffset) {
         try {
             List<int[]> bodies = bodies(disk, file, upToOffset);
             if (bodies.isEmpty()) {

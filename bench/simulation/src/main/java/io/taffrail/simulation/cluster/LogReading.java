@@ -17,11 +17,12 @@ public final class LogReading {
 
     /** Receives one record at a time. */
     interface Visitor {
-        void see(long offset, long value, int leaderEpoch);
+        void visit(long offset, long value, int leaderEpoch);
     }
 
     /**
      * Visits the records in a range of offsets, which need not end at a batch boundary.
+     *
      * @throws DamagedLogException if a record is damaged
      * @throws Violation if a record is missing that compaction cannot have removed
      */
@@ -40,7 +41,7 @@ public final class LogReading {
                 slice.file().read(bytes, slice.position());
                 bytes.flip();
                 long before = next;
-                next = show(bytes, before, upTo, reader, visitor);
+                next = visitBatches(bytes, before, upTo, reader, visitor);
                 if (next == before) {
                     throw new Violation("what is read at offset %d is another record", next);
                 }
@@ -64,7 +65,7 @@ public final class LogReading {
         return found[0];
     }
 
-    private static long show(
+    private static long visitBatches(
             ByteBuffer bytes, long from, long upTo, BatchReader reader, Visitor visitor)
             throws CorruptBatchException {
         long next = from;
@@ -74,7 +75,7 @@ public final class LogReading {
             boolean isSparse = reader.header().recordCount() <= reader.header().lastOffsetDelta();
             while (reader.next() && next < upTo) {
                 if (reader.offset() == next || isSparse && reader.offset() > next) {
-                    visitor.see(reader.offset(), valueOf(reader), epoch);
+                    visitor.visit(reader.offset(), valueOf(reader), epoch);
                     next = reader.offset() + 1;
                 }
             }

@@ -36,7 +36,7 @@ public final class QueueSimulation {
 
     private final Random random;
     private final SimWorld world;
-    private final Faults faults;
+    private final SimFaults faults;
     private final int partitions;
     private final boolean isOrdered;
     private final int deliveryLimit;
@@ -80,14 +80,14 @@ public final class QueueSimulation {
         world =
                 SimWorld.of(
                         random, BROKERS, new ClusterChecker(BROKERS, partitions, 2), seed % 5 == 4);
-        faults = new Faults(world, new Random(random.nextLong()));
+        faults = new SimFaults(world, new Random(random.nextLong()));
     }
 
     public Tally run() {
         begin();
         long endNs = world.scheduler().nowNs() + (2_000 + random.nextInt(6_000)) * MS;
         repeat(endNs, 30, () -> producers.get(random.nextInt(producers.size())).write());
-        repeat(endNs, 200 + random.nextInt(2_000), faults::strike);
+        repeat(endNs, 200 + random.nextInt(2_000), faults::inject);
         await(
                 "the end of the faults",
                 () -> world.scheduler().nowNs() >= endNs && !faults.isAnyInProgress());
@@ -173,7 +173,7 @@ public final class QueueSimulation {
                 "the settings",
                 () ->
                         world.brokers().stream()
-                                .map(SimBroker::life)
+                                .map(SimBroker::incarnation)
                                 .allMatch(life ->
                                         life != null
                                                 && !life.link().image().configs(group).isEmpty()));
@@ -220,14 +220,14 @@ public final class QueueSimulation {
                         });
     }
 
-    private void await(String what, BooleanSupplier isSo) {
+    private void await(String what, BooleanSupplier condition) {
         long untilNs = world.scheduler().nowNs() + HEAL_MS_MAX * MS;
-        while (!isSo.getAsBoolean()) {
+        while (!condition.getAsBoolean()) {
             if (world.scheduler().nowNs() > untilNs) {
                 throw new Violation("timed out waiting for %s: %s", what, producers);
             }
             world.scheduler().step();
-            world.checker().look(world.brokers());
+            world.checker().check(world.brokers());
         }
     }
 

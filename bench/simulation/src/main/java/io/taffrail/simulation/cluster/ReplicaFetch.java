@@ -1,7 +1,7 @@
 package io.taffrail.simulation.cluster;
 
-import io.taffrail.broker.link.LeaderSource.Wanted;
-import io.taffrail.broker.partition.LeaderAnswer;
+import io.taffrail.broker.link.LeaderSource.FetchTarget;
+import io.taffrail.broker.partition.LeaderResponse;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PartitionView;
@@ -9,13 +9,13 @@ import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.ReplicaRead;
 import io.taffrail.broker.partition.ReplicaRead.Agrees;
 import io.taffrail.broker.partition.ReplicaRead.Diverges;
-import io.taffrail.broker.partition.ReplicaRead.Refused;
+import io.taffrail.broker.partition.ReplicaRead.Rejected;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.read.ReadResult;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,21 +40,21 @@ final class ReplicaFetch {
             Comparator.comparing(PartitionId::topic).thenComparingInt(PartitionId::partition);
 
     private final SimWorld world;
-    private final BrokerLife leader;
+    private final SimBrokerIncarnation leader;
     private final int replicaId;
     private final long nodeEpoch;
-    private final Map<PartitionId, Wanted> wanted;
+    private final Map<PartitionId, FetchTarget> wanted;
     private final Set<PartitionId> counted = new HashSet<>();
-    private Consumer<Map<PartitionId, LeaderAnswer>> onAnswer = answer -> {};
-    private boolean isOver;
-    private boolean isLookDue;
+    private Consumer<Map<PartitionId, LeaderResponse>> onResponse = response -> {};
+    private boolean isComplete;
+    private boolean isReadScheduled;
 
     ReplicaFetch(
             SimWorld world,
-            BrokerLife leader,
+            SimBrokerIncarnation leader,
             int replicaId,
             long nodeEpoch,
-            Map<PartitionId, Wanted> wanted) {
+            Map<PartitionId, FetchTarget> wanted) {
         this.world = world;
         this.leader = leader;
         this.replicaId = replicaId;
@@ -62,19 +62,19 @@ final class ReplicaFetch {
         this.wanted = wanted;
     }
 
-    void begin(Consumer<Map<PartitionId, LeaderAnswer>> answerTo) {
-        onAnswer = answerTo;
+    void begin(Consumer<Map<PartitionId, LeaderResponse>> responseTo) {
+        onResponse = responseTo;
         Partitions here = leader.partitions();
         if (here != null) {
             here.fetchedBy(replicaId);
         }
-        leader.process().after(WAIT_NS, () -> answer(look(true)));
-        lookAgain();
+        leader.process().after(WAIT_NS, () -> respond(read(true)));
+        tryComplete();
     }
 
-    private void lookAgain() {
-        isLookDue = false;
-        if (isOver) {
+    private void tryComplete() {
+        isReadScheduled = false;
+        if (isComplete) {
             return;
         }
         // Register before reading, so that no append between the two is missed.
@@ -84,23 +84,23 @@ final class ReplicaFetch {
                 partition.pendingReplicaFetches().add(this::wake);
             }
         }
-        Map<PartitionId, LeaderAnswer> found = look(false);
+        Map<PartitionId, LeaderResponse> found = read(false);
         if (!found.isEmpty()) {
-            answer(found);
+            respond(found);
         }
     }
 
     private void wake() {
-        if (!isOver && !isLookDue) {
-            isLookDue = true;
-            leader.process().after(1, this::lookAgain);
+        if (!isComplete && !isReadScheduled) {
+            isReadScheduled = true;
+            leader.process().after(1, this::tryComplete);
         }
     }
 
-    private void answer(Map<PartitionId, LeaderAnswer> found) {
-        if (!isOver) {
-            isOver = true;
-            onAnswer.accept(found);
+    private void respond(Map<PartitionId, LeaderResponse> found) {
+        if (!isComplete) {
+            isComplete = true;
+            onResponse.accept(found);
         }
     }
 
@@ -112,10 +112,10 @@ final class ReplicaFetch {
     /**
      * @param isLast whether to return a response even if it has no records
      */
-    private Map<PartitionId, LeaderAnswer> look(boolean isLast) {
-        Map<PartitionId, LeaderAnswer> found = new TreeMap<>(BY_NAME);
+    private Map<PartitionId, LeaderResponse> read(boolean isLast) {
+        Map<PartitionId, LeaderResponse> found = new TreeMap<>(BY_NAME);
         wanted.forEach((id, want) -> {
-            LeaderAnswer each = look(id, want, isLast);
+            LeaderResponse each = read(id, want, isLast);
             if (each != null) {
                 found.put(id, each);
             }
@@ -123,10 +123,10 @@ final class ReplicaFetch {
         return found;
     }
 
-    private @Nullable LeaderAnswer look(PartitionId id, Wanted want, boolean isLast) {
+    private @Nullable LeaderResponse read(PartitionId id, FetchTarget want, boolean isLast) {
         Partition partition = find(id);
         if (partition == null) {
-            return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            return rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         PartitionView view = partition.view();
         if (view == null) {
@@ -141,21 +141,21 @@ final class ReplicaFetch {
                         want.position().lastFetchedEpoch(),
                         want.position().fetchOffset(),
                         want.position().logStartOffset());
-        return switch (read.look(view, isReplica(id))) {
-            case Refused refused -> refused(rejection(refused));
-            case Diverges diverges -> new LeaderAnswer.Diverges(diverges.leaders());
+        return switch (read.validate(view, isReplica(id))) {
+            case Rejected rejected -> rejected(rejection(rejected));
+            case Diverges diverges -> new LeaderResponse.Diverges(diverges.leaderEpochEnd());
             case Agrees agrees -> {
                 if (counted.add(id)) {
-                    read.tell(partition, view);
+                    read.reportProgress(partition, view);
                 }
-                boolean isDue = isLast || read.lacksStart(view.log().logStartOffset());
-                yield records(partition, view, read.fetchOffset(), agrees.bound(), isDue);
+                boolean isDue = isLast || read.lacksLogStartOffset(view.log().logStartOffset());
+                yield records(partition, view, read.fetchOffset(), agrees.maxOffset(), isDue);
             }
         };
     }
 
-    private static ErrorCode rejection(Refused refused) {
-        return switch (refused.standing()) {
+    private static ErrorCode rejection(Rejected rejected) {
+        return switch (rejected.comparison()) {
             case FENCED -> ErrorCode.FENCED_LEADER_EPOCH;
             case UNKNOWN -> ErrorCode.UNKNOWN_LEADER_EPOCH;
             default -> ErrorCode.NOT_LEADER_OR_FOLLOWER;
@@ -168,13 +168,13 @@ final class ReplicaFetch {
         return now != null && now.hasReplica(replicaId);
     }
 
-    private @Nullable LeaderAnswer records(
+    private @Nullable LeaderResponse records(
             Partition partition, PartitionView view, long from, long bound, boolean isLast) {
         try {
             int bytesMax = 1 + world.random().nextInt(BYTES_MAX);
             ReadResult result = view.log().read(from, bytesMax, bound, true);
             if (result instanceof OutOfRange) {
-                return new LeaderAnswer.OutOfRange(view.log().logStartOffset());
+                return new LeaderResponse.OutOfRange(view.log().logStartOffset());
             }
             var slice = (LogSlice) result;
             if (slice.isEmpty() && !isLast) {
@@ -184,17 +184,17 @@ final class ReplicaFetch {
             if (slice.file() != null) {
                 slice.file().read(bytes, slice.position());
             }
-            return new LeaderAnswer.Records(
+            return new LeaderResponse.Records(
                     bytes.flip(), view.highWatermark(), view.log().logStartOffset());
         } catch (DamagedLogException e) {
             partition.onUnreadable(e);
-            return refused(ErrorCode.KAFKA_STORAGE_ERROR);
+            return rejected(ErrorCode.KAFKA_STORAGE_ERROR);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static LeaderAnswer refused(ErrorCode reason) {
-        return new LeaderAnswer.Refused(new Rejected(reason, "the leader refuses"));
+    private static LeaderResponse rejected(ErrorCode reason) {
+        return new LeaderResponse.Rejected(new Rejection(reason, "the leader refuses"));
     }
 }

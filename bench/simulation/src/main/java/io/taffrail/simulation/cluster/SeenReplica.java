@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 final class SeenReplica {
     @Nullable Partition partition;
     @Nullable PartitionView seen;
-    int life;
+    int incarnation;
     long durableEnd;
     long comparedUpTo;
-    long endBefore;
+    long previousEnd;
 
     /** The damaged record is below this offset. */
-    long rotBefore;
+    long corruptBefore;
 
-    boolean hasRot() {
-        return comparedUpTo < rotBefore;
+    boolean hasCorruption() {
+        return comparedUpTo < corruptBefore;
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A broker's machine: a disk that outlives the successive broker processes. */
 public final class SimBroker {
 
-    public static final Path LOG_DIRECTORY = BrokerLife.DIRECTORY;
+    public static final Path LOG_DIRECTORY = SimBrokerIncarnation.DIRECTORY;
 
     private final SimWorld world;
     private final int id;
@@ -20,11 +20,11 @@ public final class SimBroker {
     private SimDisk disk;
     private long syncNsMax = 3_000_000;
     private Map<String, String> properties = Map.of();
-    private int lives;
+    private int incarnationCount;
     private boolean isStopping;
-    private boolean isWantedAgain;
-    private boolean isToRot;
-    private @Nullable BrokerLife life;
+    private boolean isRestartPending;
+    private boolean isCorruptionPending;
+    private @Nullable SimBrokerIncarnation incarnation;
 
     public SimBroker(SimWorld world, int id, Function<Random, SimDisk> disks) {
         this.world = world;
@@ -64,24 +64,24 @@ public final class SimBroker {
     }
 
     /** The running process, or null. */
-    public @Nullable BrokerLife life() {
-        BrokerLife present = life;
+    public @Nullable SimBrokerIncarnation incarnation() {
+        SimBrokerIncarnation present = incarnation;
         return present != null && present.process().isAlive() ? present : null;
     }
 
     /** The number of processes started on this machine, which distinguishes one from the next. */
-    int lives() {
-        return lives;
+    int incarnationCount() {
+        return incarnationCount;
     }
 
     /** Whether a process is running and not shutting down. */
     boolean isRunning() {
-        return life() != null && !isStopping;
+        return incarnation() != null && !isStopping;
     }
 
     /** Whether the running process is registered with the controllers and active. */
     public boolean isServing() {
-        BrokerLife running = life();
+        SimBrokerIncarnation running = incarnation();
         NodeImage node = world.controllers().image().node(id);
         return running != null
                 && !isStopping
@@ -92,28 +92,28 @@ public final class SimBroker {
 
     /** Starts a process. If one is shutting down, the new one starts when it has stopped. */
     public void start() {
-        if (life() != null) {
-            isWantedAgain = isStopping;
+        if (incarnation() != null) {
+            isRestartPending = isStopping;
             return;
         }
         isStopping = false;
-        isWantedAgain = false;
-        lives++;
-        var begun = new BrokerLife(world, id, disk, clock, syncNsMax, properties);
-        life = begun;
+        isRestartPending = false;
+        incarnationCount++;
+        var begun = new SimBrokerIncarnation(world, id, disk, clock, syncNsMax, properties);
+        incarnation = begun;
         begun.process().run(begun::start);
     }
 
     /** Retries a failed start, as a supervisor does. */
     void startIfFailed() {
-        if (life != null && life.hasFailedToStart()) {
+        if (incarnation != null && incarnation.hasFailedToStart()) {
             start();
         }
     }
 
     /** Kills the process. Its unsynced writes remain in the page cache. */
     public void kill() {
-        BrokerLife dying = life();
+        SimBrokerIncarnation dying = incarnation();
         if (dying != null) {
             end(dying);
             world.checker().mark(CoveredPath.KILLED);
@@ -132,7 +132,7 @@ public final class SimBroker {
      * survive.
      */
     public void crash() {
-        BrokerLife dying = life();
+        SimBrokerIncarnation dying = incarnation();
         if (dying != null) {
             end(dying);
         }
@@ -140,9 +140,9 @@ public final class SimBroker {
         world.checker().mark(CoveredPath.CRASHED);
     }
 
-    private void end(BrokerLife dying) {
+    private void end(SimBrokerIncarnation dying) {
         dying.process().kill();
-        world.checker().onEnd(id);
+        world.checker().onExit(id);
     }
 
     /** Crashes the machine and replaces its disk with an empty one. */
@@ -157,7 +157,7 @@ public final class SimBroker {
      * exits.
      */
     public void stop() {
-        BrokerLife leaving = life();
+        SimBrokerIncarnation leaving = incarnation();
         if (leaving != null && !isStopping) {
             isStopping = true;
             leaving.process().run(() -> leaving.stop(this::onStopped));
@@ -165,34 +165,34 @@ public final class SimBroker {
     }
 
     /** Like {@link #stop}, and damages a record while the broker is stopped. */
-    void stopAndRot() {
-        isToRot = isRunning();
+    void stopAndCorrupt() {
+        isCorruptionPending = isRunning();
         stop();
     }
 
     private void onStopped() {
         world.checker().mark(CoveredPath.STOPPED_CLEANLY);
-        world.checker().onEnd(id);
-        if (isToRot
-                && DiskDamage.strike(
+        world.checker().onExit(id);
+        if (isCorruptionPending
+                && DiskDamage.corrupt(
                         disk, world.random(), p -> world.checker().visible(p).size())) {
-            world.checker().onRot(id);
+            world.checker().onCorruption(id);
         }
-        isToRot = false;
-        if (isWantedAgain) {
+        isCorruptionPending = false;
+        if (isRestartPending) {
             start();
         }
     }
 
     void pause() {
-        if (life != null) {
-            life.process().pause();
+        if (incarnation != null) {
+            incarnation.process().pause();
         }
     }
 
     void resume() {
-        if (life != null) {
-            life.process().resume();
+        if (incarnation != null) {
+            incarnation.process().resume();
         }
     }
 

@@ -19,7 +19,7 @@ final class SimCompactor {
 
     private static final Logger LOG = LoggerFactory.getLogger(SimCompactor.class);
     private static final CompactionLimits LIMITS = new CompactionLimits(1 << 14, 0.9, 2_000);
-    private static final long LOOK_NS = 150_000_000;
+    private static final long CHECK_INTERVAL_NS = 150_000_000;
     private static final long STEP_NS_MAX = 3_000_000;
 
     private final Partitions partitions;
@@ -38,7 +38,7 @@ final class SimCompactor {
     /** Checks periodically for partitions to compact, until the process exits. */
     void begin() {
         process.after(
-                LOOK_NS,
+                CHECK_INTERVAL_NS,
                 () -> {
                     if (!isBusy) {
                         partitions.all().stream()

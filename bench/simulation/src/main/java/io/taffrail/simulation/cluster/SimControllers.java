@@ -53,9 +53,10 @@ public final class SimControllers {
 
     /**
      * The response to a heartbeat.
+     *
      * @param isRegistered whether the node is registered with the heartbeat's epoch
      */
-    record Standing(boolean isRegistered, boolean isFenced, boolean mayStop) {}
+    record HeartbeatStatus(boolean isRegistered, boolean isFenced, boolean mayStop) {}
 
     /**
      * @param onApplied called with each image as soon as it is committed
@@ -130,8 +131,8 @@ public final class SimControllers {
      */
     void register(RegisterNode command, long previousEpoch, Consumer<CommandReply> onReply) {
         heartbeats
-                .objection(image, command, previousEpoch, nowMs())
-                .or(() -> RebalanceRules.ofUncommittedJoin(image, command, voters::contains))
+                .rejection(image, command, previousEpoch, nowMs())
+                .or(() -> RebalanceRules.uncommittedJoinRejection(image, command, voters::contains))
                 .ifPresentOrElse(onReply, () -> propose(command, onReply));
     }
 
@@ -153,6 +154,7 @@ public final class SimControllers {
 
     /**
      * Returns all entries after the index, or else the next entry once it is committed.
+     *
      * @param mayWait whether to wait instead of returning an empty response
      */
     void follow(long afterIndex, boolean mayWait, Consumer<List<MetadataEntry>> onEntries) {
@@ -166,16 +168,16 @@ public final class SimControllers {
     /**
      * @param connection identifies the node's process
      */
-    void heartbeat(Heartbeat heartbeat, Object connection, Consumer<Standing> onStanding) {
+    void heartbeat(Heartbeat heartbeat, Object connection, Consumer<HeartbeatStatus> onStatus) {
         if (!isRegistered(heartbeat)) {
-            onStanding.accept(new Standing(false, true, false));
+            onStatus.accept(new HeartbeatStatus(false, true, false));
             return;
         }
-        heartbeats.heard(heartbeat.nodeId(), heartbeat.epoch(), connection, nowMs());
-        Heartbeats.wish(image, heartbeat)
+        heartbeats.onHeartbeat(heartbeat.nodeId(), heartbeat.epoch(), connection, nowMs());
+        Heartbeats.commandFor(image, heartbeat)
                 .ifPresentOrElse(
-                        command -> propose(command, _ -> onStanding.accept(standing(heartbeat))),
-                        () -> onStanding.accept(standing(heartbeat)));
+                        command -> propose(command, _ -> onStatus.accept(status(heartbeat))),
+                        () -> onStatus.accept(status(heartbeat)));
     }
 
     private boolean isRegistered(Heartbeat heartbeat) {
@@ -183,13 +185,13 @@ public final class SimControllers {
         return node != null && node.epoch() == heartbeat.epoch();
     }
 
-    private Standing standing(Heartbeat heartbeat) {
+    private HeartbeatStatus status(Heartbeat heartbeat) {
         NodeImage node = image.node(heartbeat.nodeId());
         if (node == null || node.epoch() != heartbeat.epoch()) {
-            return new Standing(false, true, false);
+            return new HeartbeatStatus(false, true, false);
         }
         boolean hasHandedOver = node.inControlledShutdown() || node.fenced();
-        return new Standing(true, node.fenced(), heartbeat.wantsShutdown() && hasHandedOver);
+        return new HeartbeatStatus(true, node.fenced(), heartbeat.wantsShutdown() && hasHandedOver);
     }
 
     /** Handles the close of a node's last connection. */
@@ -203,7 +205,7 @@ public final class SimControllers {
 
     private void checkSessions() {
         if (hasLeader) {
-            heartbeats.overdue(image, nowMs()).forEach(command -> propose(command, _ -> {}));
+            heartbeats.expired(image, nowMs()).forEach(command -> propose(command, _ -> {}));
         }
         process.after(CHECK_MS * 1_000_000L, this::checkSessions);
     }

@@ -1,9 +1,9 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.gateway.delivery.Attempt;
+import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.Message;
-import io.taffrail.gateway.delivery.Outcome;
-import io.taffrail.gateway.delivery.RecordId;
+import io.taffrail.gateway.delivery.WebhookRecordId;
 import java.util.List;
 import java.util.Random;
 
@@ -37,7 +37,7 @@ final class SimEndpoint {
     }
 
     Attempt respond(Message message, long nowMs) {
-        RecordId record = message.record();
+        WebhookRecordId record = message.record();
         int status = 204;
         if (nowMs >= outageStartMs && nowMs < outageEndMs) {
             status = outageStatus;
@@ -53,7 +53,7 @@ final class SimEndpoint {
                 record,
                 nowMs,
                 durationMs * 1_000_000,
-                isConnected ? Outcome.ofStatus(status) : Outcome.UNREACHABLE,
+                isConnected ? AttemptOutcome.ofStatus(status) : AttemptOutcome.UNREACHABLE,
                 isConnected ? status : null,
                 isConnected ? null : "the connection failed",
                 "",

@@ -46,7 +46,7 @@ final class SimIsrProposals implements IsrProposals {
                         .sorted(Map.Entry.comparingByKey())
                         .map(each -> new IsrMember(each.getKey(), each.getValue()))
                         .toList();
-        var asked =
+        var requested =
                 new IsrProposal(
                         id.topicId(),
                         id.partition(),
@@ -54,7 +54,7 @@ final class SimIsrProposals implements IsrProposals {
                         proposal.partitionEpoch(),
                         members);
         link.propose(
-                new AlterPartitions(localId, link.nodeEpoch(), List.of(asked)),
+                new AlterPartitions(localId, link.nodeEpoch(), List.of(requested)),
                 reply -> {
                     Outcome outcome = outcome(proposal, reply);
                     if (outcome == null) {
@@ -73,9 +73,9 @@ final class SimIsrProposals implements IsrProposals {
         IsrOutcome first = outcomes.outcomes().getFirst();
         PartitionImage state = first.state();
         boolean isNewer = state != null && state.partitionEpoch() > proposal.partitionEpoch();
-        if (state != null && (first.refused() == null || isNewer)) {
+        if (state != null && (first.rejection() == null || isNewer)) {
             return new Outcome.Decided(state.leaderEpoch(), state.partitionEpoch(), state.isr());
         }
-        return new Outcome.Refused(Objects.requireNonNull(first.refused()));
+        return new Outcome.Rejected(Objects.requireNonNull(first.rejection()));
     }
 }

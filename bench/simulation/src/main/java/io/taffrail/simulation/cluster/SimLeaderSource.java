@@ -1,7 +1,7 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.link.LeaderSource;
-import io.taffrail.broker.partition.LeaderAnswer;
+import io.taffrail.broker.partition.LeaderResponse;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.util.HashMap;
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /** Fetches from a leader over the simulated network. */
 final class SimLeaderSource implements LeaderSource {
 
-    private static final long ANSWER_NS = 1_000_000_000;
+    private static final long RESPONSE_TIMEOUT_NS = 1_000_000_000;
 
     private final SimWorld world;
-    private final BrokerLife follower;
+    private final SimBrokerIncarnation follower;
     private final int leaderId;
     private final int localId;
 
-    SimLeaderSource(SimWorld world, BrokerLife follower, int localId, NodeImage leader) {
+    SimLeaderSource(SimWorld world, SimBrokerIncarnation follower, int localId, NodeImage leader) {
         this.world = world;
         this.follower = follower;
         this.localId = localId;
@@ -27,15 +27,17 @@ final class SimLeaderSource implements LeaderSource {
     }
 
     @Override
-    public CompletableFuture<Map<PartitionId, LeaderAnswer>> fetch(Round round) {
-        var answer = new CompletableFuture<Map<PartitionId, LeaderAnswer>>();
-        BrokerLife leader = world.broker(leaderId).life();
+    public CompletableFuture<Map<PartitionId, LeaderResponse>> fetch(Round round) {
+        var response = new CompletableFuture<Map<PartitionId, LeaderResponse>>();
+        SimBrokerIncarnation leader = world.broker(leaderId).incarnation();
         follower.process()
                 .after(
-                        leader == null ? 1 : ANSWER_NS,
-                        () -> answer.completeExceptionally(new IllegalStateException("no answer")));
+                        leader == null ? 1 : RESPONSE_TIMEOUT_NS,
+                        () ->
+                                response.completeExceptionally(
+                                        new IllegalStateException("no answer")));
         if (leader != null) {
-            var asked = new HashMap<>(round.all());
+            var requested = new HashMap<>(round.all());
             long nodeEpoch = follower.link().nodeEpoch();
             world.network()
                     .send(
@@ -43,20 +45,20 @@ final class SimLeaderSource implements LeaderSource {
                             leaderId,
                             leader.process(),
                             () ->
-                                    new ReplicaFetch(world, leader, localId, nodeEpoch, asked)
-                                            .begin(data -> reply(answer, data)));
+                                    new ReplicaFetch(world, leader, localId, nodeEpoch, requested)
+                                            .begin(data -> reply(response, data)));
         }
-        return answer;
+        return response;
     }
 
     private void reply(
-            CompletableFuture<Map<PartitionId, LeaderAnswer>> answer,
-            @Nullable Map<PartitionId, LeaderAnswer> data) {
+            CompletableFuture<Map<PartitionId, LeaderResponse>> response,
+            @Nullable Map<PartitionId, LeaderResponse> data) {
         world.network()
                 .send(
                         leaderId,
                         localId,
                         follower.process(),
-                        () -> answer.complete(data == null ? Map.of() : data));
+                        () -> response.complete(data == null ? Map.of() : data));
     }
 }

@@ -31,7 +31,7 @@ public final class SimLink {
     private static final long HEARTBEAT_MS = 500;
     private static final long FENCED_HEARTBEAT_MS = 20;
     private static final long RETRY_MS = 40;
-    private static final long ANSWER_MS = 1_000;
+    private static final long RESPONSE_TIMEOUT_MS = 1_000;
 
     private final SimWorld world;
     private final int nodeId;
@@ -41,7 +41,7 @@ public final class SimLink {
     private Consumer<MetadataImage> listener = image -> {};
     private List<UUID> logDirectories = List.of();
     private BooleanSupplier wantsFence = () -> false;
-    private Runnable onToldToServe = () -> {};
+    private Runnable onUnfencedHeartbeat = () -> {};
     private MetadataImage image = MetadataImage.EMPTY;
     private long nodeEpoch = -1;
     private Map<String, String> settings = Map.of();
@@ -67,8 +67,8 @@ public final class SimLink {
 
     /** Fetches the cluster's metadata without registering. */
     public void discover(Runnable onFound) {
-        this.<List<MetadataEntry>>ask(
-                answer -> world.controllers().follow(0, false, answer),
+        this.<List<MetadataEntry>>request(
+                response -> world.controllers().follow(0, false, response),
                 entries -> {
                     apply(entries == null ? List.of() : entries);
                     if (image.clusterId().isEmpty()) {
@@ -90,8 +90,8 @@ public final class SimLink {
     }
 
     /** Sets the callback for every heartbeat response that leaves the broker unfenced. */
-    void whenToldToServe(Runnable told) {
-        onToldToServe = told;
+    void whenUnfenced(Runnable callback) {
+        onUnfencedHeartbeat = callback;
     }
 
     void declare(Map<String, String> properties) {
@@ -127,8 +127,8 @@ public final class SimLink {
     public CompletableFuture<Boolean> refresh() {
         var refreshing = new CompletableFuture<Boolean>();
         int ofAttempt = attempt;
-        this.<List<MetadataEntry>>ask(
-                answer -> world.controllers().follow(image.appliedIndex(), false, answer),
+        this.<List<MetadataEntry>>request(
+                response -> world.controllers().follow(image.appliedIndex(), false, response),
                 entries -> {
                     boolean isKnown = entries != null && ofAttempt == attempt && isRegistered;
                     if (isKnown && entries != null) {
@@ -141,10 +141,10 @@ public final class SimLink {
 
     /**
      * @param onReply receives null if there was no response, in which case the command may still
-     * have been committed
+     *     have been committed
      */
     void propose(ControllerCommand command, Consumer<@Nullable CommandReply> onReply) {
-        ask(answer -> world.controllers().propose(command, answer), onReply);
+        request(response -> world.controllers().propose(command, response), onReply);
     }
 
     /** Equivalent to {@code ReplicaReports.send}. */
@@ -174,8 +174,8 @@ public final class SimLink {
                         logDirectories,
                         RulesLevels.SUPPORTED,
                         settings);
-        this.<CommandReply>ask(
-                answer -> world.controllers().register(command, nodeEpoch, answer),
+        this.<CommandReply>request(
+                response -> world.controllers().register(command, nodeEpoch, response),
                 reply -> {
                     if (ofAttempt != attempt || isClosed) {
                         return;
@@ -212,24 +212,24 @@ public final class SimLink {
                         image.appliedIndex(),
                         image.appliedIndex() == 0 || wantsFence.getAsBoolean(),
                         isLeaving);
-        this.<SimControllers.Standing>ask(
-                answer -> world.controllers().heartbeat(heartbeat, process, answer),
-                standing -> onStanding(ofAttempt, standing));
+        this.<SimControllers.HeartbeatStatus>request(
+                response -> world.controllers().heartbeat(heartbeat, process, response),
+                status -> onHeartbeatStatus(ofAttempt, status));
     }
 
-    private void onStanding(int ofAttempt, SimControllers.@Nullable Standing standing) {
+    private void onHeartbeatStatus(int ofAttempt, SimControllers.@Nullable HeartbeatStatus status) {
         if (ofAttempt != attempt || isClosed) {
             return;
         }
-        if (standing == null || !standing.isRegistered()) {
+        if (status == null || !status.isRegistered()) {
             retry();
-        } else if (isLeaving && (standing.mayStop() || standing.isFenced())) {
+        } else if (isLeaving && (status.mayStop() || status.isFenced())) {
             refresh().thenAccept(_ -> left.complete(null));
         } else {
-            if (!standing.isFenced()) {
-                onToldToServe.run();
+            if (!status.isFenced()) {
+                onUnfencedHeartbeat.run();
             }
-            long pauseMs = standing.isFenced() ? FENCED_HEARTBEAT_MS : HEARTBEAT_MS;
+            long pauseMs = status.isFenced() ? FENCED_HEARTBEAT_MS : HEARTBEAT_MS;
             process.after(pauseMs * 1_000_000, () -> heartbeat(ofAttempt));
         }
     }
@@ -238,8 +238,8 @@ public final class SimLink {
         if (ofAttempt != attempt || isClosed) {
             return;
         }
-        this.<List<MetadataEntry>>ask(
-                answer -> world.controllers().follow(image.appliedIndex(), true, answer),
+        this.<List<MetadataEntry>>request(
+                response -> world.controllers().follow(image.appliedIndex(), true, response),
                 entries -> {
                     if (ofAttempt == attempt && !isClosed) {
                         // After a lost response the request is repeated, which is safe because
@@ -262,16 +262,16 @@ public final class SimLink {
     }
 
     /** Sends one request. The request and its response can each be delayed or lost. */
-    private <T> void ask(Consumer<Consumer<T>> request, Consumer<@Nullable T> onAnswer) {
-        new Asking<T>(onAnswer).begin(request);
+    private <T> void request(Consumer<Consumer<T>> request, Consumer<@Nullable T> onResponse) {
+        new PendingRequest<T>(onResponse).begin(request);
     }
 
-    private final class Asking<T> {
-        private final Consumer<@Nullable T> onAnswer;
-        private boolean isOver;
+    private final class PendingRequest<T> {
+        private final Consumer<@Nullable T> onResponse;
+        private boolean isComplete;
 
-        Asking(Consumer<@Nullable T> onAnswer) {
-            this.onAnswer = onAnswer;
+        PendingRequest(Consumer<@Nullable T> onResponse) {
+            this.onResponse = onResponse;
         }
 
         void begin(Consumer<Consumer<T>> request) {
@@ -283,22 +283,22 @@ public final class SimLink {
                             controllers.process(),
                             () -> {
                                 if (controllers.hasLeader()) {
-                                    request.accept(this::answer);
+                                    request.accept(this::respond);
                                 } else {
-                                    answer(null);
+                                    respond(null);
                                 }
                             });
-            process.after(ANSWER_MS * 1_000_000, () -> end(null));
+            process.after(RESPONSE_TIMEOUT_MS * 1_000_000, () -> end(null));
         }
 
-        private void answer(@Nullable T answer) {
-            world.network().send(SimControllers.ID, nodeId, process, () -> end(answer));
+        private void respond(@Nullable T response) {
+            world.network().send(SimControllers.ID, nodeId, process, () -> end(response));
         }
 
-        private void end(@Nullable T answer) {
-            if (!isOver) {
-                isOver = true;
-                onAnswer.accept(answer);
+        private void end(@Nullable T response) {
+            if (!isComplete) {
+                isComplete = true;
+                onResponse.accept(response);
             }
         }
     }

@@ -43,7 +43,7 @@ public final class SimLoop implements Loop {
     public void execute(Runnable task) {
         if (!isClosed) {
             mailbox.add(task);
-            comeToTurn();
+            scheduleTurn();
         }
     }
 
@@ -83,7 +83,7 @@ public final class SimLoop implements Loop {
     public void whenIdle(Runnable task) {
         if (!isClosed) {
             idle.add(task);
-            comeToTurn();
+            scheduleTurn();
         }
     }
 
@@ -99,7 +99,7 @@ public final class SimLoop implements Loop {
         idle.clear();
     }
 
-    private void comeToTurn() {
+    private void scheduleTurn() {
         if (!isTurnDue) {
             isTurnDue = true;
             process.after(0, this::turn);
@@ -114,7 +114,7 @@ public final class SimLoop implements Loop {
             return;
         }
         if (!mailbox.isEmpty() || !idle.isEmpty()) {
-            comeToTurn();
+            scheduleTurn();
         }
         isCurrent = true;
         try {

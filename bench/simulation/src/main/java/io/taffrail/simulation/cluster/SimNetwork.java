@@ -15,7 +15,7 @@ public final class SimNetwork {
 
     private final SimScheduler scheduler;
     private final Random random;
-    private final Set<Link> cuts = new HashSet<>();
+    private final Set<Link> disconnected = new HashSet<>();
     private final Map<Link, Long> lastArrivalNs = new HashMap<>();
     private long delayNsMax = 1_000_000;
     private double loss;
@@ -35,7 +35,7 @@ public final class SimNetwork {
     /**
      * @param probability the probability that a message is lost, from 0 to 1
      */
-    public void lose(double probability) {
+    public void lossProbability(double probability) {
         loss = probability;
     }
 
@@ -43,12 +43,12 @@ public final class SimNetwork {
      * Drops all messages in this direction, including those in flight. The other direction stays
      * open.
      */
-    public void cut(int from, int to) {
-        cuts.add(new Link(from, to));
+    public void disconnect(int from, int to) {
+        disconnected.add(new Link(from, to));
     }
 
-    public void join(int from, int to) {
-        cuts.remove(new Link(from, to));
+    public void reconnect(int from, int to) {
+        disconnected.remove(new Link(from, to));
     }
 
     /** Holds messages in this direction for the given duration, and then delivers them in order. */
@@ -57,18 +57,19 @@ public final class SimNetwork {
     }
 
     /** Ends all network partitions. */
-    public void join() {
-        cuts.clear();
+    public void reconnect() {
+        disconnected.clear();
     }
 
     /** Ends all network partitions and message loss. */
     public void heal() {
-        cuts.clear();
+        disconnected.clear();
         loss = 0;
     }
 
     /**
      * Delivers a message to a process, unless the message is lost or the process has exited.
+     *
      * @param delivery runs in the receiver
      */
     public void send(int from, int to, SimProcess receiver, Runnable delivery) {
@@ -84,7 +85,7 @@ public final class SimNetwork {
         scheduler.after(
                 inOrderNs - scheduler.nowNs(),
                 () -> {
-                    if (!cuts.contains(link)) {
+                    if (!disconnected.contains(link)) {
                         receiver.run(delivery);
                     }
                 });

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the visible records of a partition from another broker, over the simulated network. */
 final class SimPeerRecords implements PeerRecords {
 
-    private static final long ANSWER_NS = 1_000_000_000;
+    private static final long RESPONSE_TIMEOUT_NS = 1_000_000_000;
     private static final int BYTES_MAX = 1 << 16;
 
     private final SimWorld world;
@@ -30,41 +30,41 @@ final class SimPeerRecords implements PeerRecords {
     @Override
     public CompletableFuture<ByteBuffer> read(
             int brokerId, PartitionId id, int leaderEpoch, long offset) {
-        var answer = new CompletableFuture<ByteBuffer>();
-        BrokerLife peer = world.broker(brokerId).life();
+        var response = new CompletableFuture<ByteBuffer>();
+        SimBrokerIncarnation peer = world.broker(brokerId).incarnation();
         local.after(
-                peer == null ? 1 : ANSWER_NS,
-                () -> answer.completeExceptionally(new IllegalStateException("no answer")));
+                peer == null ? 1 : RESPONSE_TIMEOUT_NS,
+                () -> response.completeExceptionally(new IllegalStateException("no answer")));
         if (peer != null) {
             world.network()
                     .send(
                             localId,
                             brokerId,
                             peer.process(),
-                            () -> reply(brokerId, peer, id, leaderEpoch, offset, answer));
+                            () -> reply(brokerId, peer, id, leaderEpoch, offset, response));
         }
-        return answer;
+        return response;
     }
 
     private void reply(
             int brokerId,
-            BrokerLife peer,
+            SimBrokerIncarnation peer,
             PartitionId id,
             int leaderEpoch,
             long offset,
-            CompletableFuture<ByteBuffer> answer) {
+            CompletableFuture<ByteBuffer> response) {
         try {
-            ByteBuffer shown = show(brokerId, peer.partitions(), id, leaderEpoch, offset);
-            if (shown != null) {
-                world.network().send(brokerId, localId, local, () -> answer.complete(shown));
+            ByteBuffer visible = readVisible(brokerId, peer.partitions(), id, leaderEpoch, offset);
+            if (visible != null) {
+                world.network().send(brokerId, localId, local, () -> response.complete(visible));
             }
         } catch (Deleted deleted) {
             world.network()
-                    .send(brokerId, localId, local, () -> answer.completeExceptionally(deleted));
+                    .send(brokerId, localId, local, () -> response.completeExceptionally(deleted));
         }
     }
 
-    private static @Nullable ByteBuffer show(
+    private static @Nullable ByteBuffer readVisible(
             int brokerId,
             @Nullable Partitions there,
             PartitionId id,

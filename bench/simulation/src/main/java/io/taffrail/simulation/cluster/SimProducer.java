@@ -2,7 +2,7 @@ package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchWriter;
@@ -25,7 +25,7 @@ final class SimProducer {
     private static final int IN_FLIGHT_MAX = 5;
     private static final int RECORDS_MAX = 3;
     private static final long REPLICATION_MS = 1_000;
-    private static final long ANSWER_NS = 1_500_000_000;
+    private static final long RESPONSE_TIMEOUT_NS = 1_500_000_000;
     private static final int FIRST_CLIENT_ID = 100;
 
     private final SimWorld world;
@@ -43,7 +43,7 @@ final class SimProducer {
     private int attempt;
     private boolean isWaiting;
     private boolean isStopped;
-    private String lastRefusal = "nothing";
+    private String lastRejection = "nothing";
 
     private record Batch(int index, int firstNumber, long timeMs, long[] values) {}
 
@@ -107,8 +107,8 @@ final class SimProducer {
     private void send(Batch batch) {
         int ofAttempt = attempt;
         int to = leader;
-        BrokerLife broker = to < 1 ? null : world.broker(to).life();
-        process.after(broker == null ? 1 : ANSWER_NS, () -> onFailure(batch, ofAttempt));
+        SimBrokerIncarnation broker = to < 1 ? null : world.broker(to).incarnation();
+        process.after(broker == null ? 1 : RESPONSE_TIMEOUT_NS, () -> onFailure(batch, ofAttempt));
         if (broker != null) {
             ByteBuffer bytes = bytes(batch);
             world.network()
@@ -122,17 +122,17 @@ final class SimProducer {
                                             bytes,
                                             true,
                                             REPLICATION_MS,
-                                            result -> answer(to, batch, ofAttempt, result)));
+                                            result -> respond(to, batch, ofAttempt, result)));
         }
     }
 
-    private void answer(int from, Batch batch, int ofAttempt, AppendResult result) {
+    private void respond(int from, Batch batch, int ofAttempt, AppendResult result) {
         world.network()
                 .send(
                         from,
                         FIRST_CLIENT_ID + id,
                         process,
-                        () -> onAnswer(batch, ofAttempt, result));
+                        () -> onResponse(batch, ofAttempt, result));
     }
 
     private ByteBuffer bytes(Batch batch) {
@@ -157,7 +157,7 @@ final class SimProducer {
         return ByteBuffer.allocate(built.remaining()).put(built).flip();
     }
 
-    private void onAnswer(Batch batch, int ofAttempt, AppendResult result) {
+    private void onResponse(Batch batch, int ofAttempt, AppendResult result) {
         switch (result) {
             case Appended appended when appended.firstOffset() == Appended.FORGOTTEN ->
                     throw new Violation(
@@ -167,13 +167,13 @@ final class SimProducer {
                 // A late acknowledgement is binding too.
                 world.checker().acknowledged(partition, appended.firstOffset(), batch.values);
                 if (appended.isDuplicate()) {
-                    world.checker().mark(CoveredPath.DUPLICATE_ANSWERED);
+                    world.checker().mark(CoveredPath.DUPLICATE_ACKNOWLEDGED);
                 }
                 unacknowledged.remove(batch);
             }
-            case Refused refused -> {
-                lastRefusal = refused.rejected().message();
-                note(refused.rejected().reason());
+            case Rejected rejected -> {
+                lastRejection = rejected.rejected().message();
+                note(rejected.rejected().reason());
                 onFailure(batch, ofAttempt);
             }
         }
@@ -181,7 +181,7 @@ final class SimProducer {
 
     private void note(ErrorCode reason) {
         switch (reason) {
-            case NOT_LEADER_OR_FOLLOWER -> world.checker().mark(CoveredPath.STALE_LEADER_REFUSED);
+            case NOT_LEADER_OR_FOLLOWER -> world.checker().mark(CoveredPath.STALE_LEADER_REJECTED);
             case NOT_ENOUGH_REPLICAS -> world.checker().mark(CoveredPath.TOO_FEW_IN_SYNC);
             default -> {}
         }
@@ -207,11 +207,12 @@ final class SimProducer {
 
     /** Uses the metadata of a random broker, which may be stale. */
     private void findLeader() {
-        BrokerLife asked = world.brokers().get(random.nextInt(world.brokers().size())).life();
+        SimBrokerIncarnation broker =
+                world.brokers().get(random.nextInt(world.brokers().size())).incarnation();
         PartitionImage known =
-                asked == null
+                broker == null
                         ? null
-                        : asked.link().image().partition(ClusterChecker.TOPIC, partition);
+                        : broker.link().image().partition(ClusterChecker.TOPIC, partition);
         leader = known == null ? -1 : known.leader();
     }
 
@@ -224,6 +225,6 @@ final class SimProducer {
                         unacknowledged.size(),
                         unacknowledged.isEmpty() ? nextNumber : unacknowledged.peek().firstNumber,
                         attempt,
-                        lastRefusal);
+                        lastRejection);
     }
 }

@@ -12,8 +12,8 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -40,7 +40,7 @@ final class SimQueues {
 
     private final SimWorld world;
     private final Consumer<DeadLetter> onDeadLetter;
-    private final Map<BrokerLife, Queues> byLife = new HashMap<>();
+    private final Map<SimBrokerIncarnation, Queues> byIncarnation = new HashMap<>();
 
     /**
      * @param onDeadLetter called when a dead letter has been replicated
@@ -59,33 +59,36 @@ final class SimQueues {
             SimProcess caller,
             int to,
             T timeout,
-            BiFunction<BrokerLife, Queues, CompletableFuture<T>> request) {
+            BiFunction<SimBrokerIncarnation, Queues, CompletableFuture<T>> request) {
         var response = new CompletableFuture<T>();
-        BrokerLife life = to < 1 ? null : world.broker(to).life();
-        caller.after((life == null ? 20 : TIMEOUT_MS) * MS, () -> response.complete(timeout));
-        if (life != null) {
+        SimBrokerIncarnation incarnation = to < 1 ? null : world.broker(to).incarnation();
+        caller.after(
+                (incarnation == null ? 20 : TIMEOUT_MS) * MS, () -> response.complete(timeout));
+        if (incarnation != null) {
             long delayNs = world.random().nextInt(12) == 0 ? world.random().nextLong(300 * MS) : 0;
             world.network()
                     .send(
                             from,
                             to,
-                            life.process(),
+                            incarnation.process(),
                             () ->
-                                    life.process()
+                                    incarnation
+                                            .process()
                                             .after(
                                                     delayNs,
                                                     () -> {
-                                                        Partitions partitions = life.partitions();
+                                                        Partitions partitions =
+                                                                incarnation.partitions();
                                                         if (partitions != null) {
                                                             var unused =
                                                                     request.apply(
-                                                                                    life,
-                                                                                    byLife
+                                                                                    incarnation,
+                                                                                    byIncarnation
                                                                                             .computeIfAbsent(
-                                                                                                    life,
+                                                                                                    incarnation,
                                                                                                     _ ->
                                                                                                             start(
-                                                                                                                    life,
+                                                                                                                    incarnation,
                                                                                                                     partitions)))
                                                                             .thenAccept(result ->
                                                                                     world.network()
@@ -103,19 +106,19 @@ final class SimQueues {
         return response;
     }
 
-    private Queues start(BrokerLife life, Partitions partitions) {
+    private Queues start(SimBrokerIncarnation incarnation, Partitions partitions) {
         var queues =
                 new Queues(
                         partitions,
                         new QueuePorts(
-                                life.id(),
-                                world.broker(life.id()).clock(),
-                                life.link()::image,
+                                incarnation.id(),
+                                world.broker(incarnation.id()).clock(),
+                                incarnation.link()::image,
                                 EffectiveConfigs::ofCluster,
                                 (to, change) ->
                                         call(
-                                                life.id(),
-                                                life.process(),
+                                                incarnation.id(),
+                                                incarnation.process(),
                                                 to,
                                                 QueueStateResult.failed(
                                                         ErrorCode.NETWORK_EXCEPTION, "no response"),
@@ -123,11 +126,11 @@ final class SimQueues {
                                 () -> {},
                                 (topic, partition, batch) ->
                                         call(
-                                                life.id(),
-                                                life.process(),
+                                                incarnation.id(),
+                                                incarnation.process(),
                                                 topic.partitions().get(partition).leader(),
                                                 Optional.of(
-                                                        new Rejected(
+                                                        new Rejection(
                                                                 ErrorCode.NETWORK_EXCEPTION,
                                                                 "no response")),
                                                 (other, _) ->
@@ -135,22 +138,23 @@ final class SimQueues {
                                 SharedPool.unlimited(),
                                 () -> AccessRules.NONE,
                                 Unauthenticated.ANONYMOUS));
-        follow(life, queues, MetadataImage.EMPTY);
+        follow(incarnation, queues, MetadataImage.EMPTY);
         return queues;
     }
 
     /** Polls, because the link supports only one listener and the partitions use it. */
-    private static void follow(BrokerLife life, Queues queues, MetadataImage known) {
-        MetadataImage image = life.link().image();
+    private static void follow(
+            SimBrokerIncarnation incarnation, Queues queues, MetadataImage known) {
+        MetadataImage image = incarnation.link().image();
         if (image != known) {
             queues.follow(image);
         }
-        life.process().after(20 * MS, () -> follow(life, queues, image));
+        incarnation.process().after(20 * MS, () -> follow(incarnation, queues, image));
     }
 
-    private CompletableFuture<Optional<Rejected>> append(
-            BrokerLife life, TopicImage topic, int number, ByteBuffer batch) {
-        var done = new CompletableFuture<Optional<Rejected>>();
+    private CompletableFuture<Optional<Rejection>> append(
+            SimBrokerIncarnation incarnation, TopicImage topic, int number, ByteBuffer batch) {
+        var done = new CompletableFuture<Optional<Rejection>>();
         List<DeadLetter> letters = new ArrayList<>();
         try (var reader = new BatchReader(1 << 20, 1 << 20)) {
             reader.open(batch, 0);
@@ -160,7 +164,8 @@ final class SimQueues {
         } catch (CorruptBatchException e) {
             throw new Violation("a dead letter is corrupt: %s", e);
         }
-        Partition partition = Objects.requireNonNull(life.partitions()).find(topic.id(), number);
+        Partition partition =
+                Objects.requireNonNull(incarnation.partitions()).find(topic.id(), number);
         if (partition != null) {
             partition.append(
                     new PendingAppend(
@@ -169,8 +174,8 @@ final class SimQueues {
                             world.scheduler().nowNs() + TIMEOUT_MS * MS,
                             () -> {},
                             result -> {
-                                if (result instanceof AppendResult.Refused refused) {
-                                    done.complete(Optional.of(refused.rejected()));
+                                if (result instanceof AppendResult.Rejected rejected) {
+                                    done.complete(Optional.of(rejected.rejected()));
                                 } else {
                                     letters.forEach(onDeadLetter);
                                     done.complete(Optional.empty());

@@ -78,6 +78,7 @@ public final class SimScheduler {
 
     /**
      * Advances the time to the next event and runs it.
+     *
      * @return false if there are no more events
      */
     public boolean step() {

@@ -3,17 +3,17 @@ package io.taffrail.simulation.cluster;
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.state.Demand;
 import io.taffrail.gateway.delivery.Attempt;
-import io.taffrail.gateway.delivery.Delivery;
+import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;
-import io.taffrail.gateway.delivery.Outcome;
-import io.taffrail.gateway.delivery.RecordId;
+import io.taffrail.gateway.delivery.WebhookDelivery;
+import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.link.Received.Job;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -40,8 +40,8 @@ final class SimWebhook implements QueueSimulation.Worker {
     private static final long START_WITHIN_MS = 700;
     private static final long LOCK_MS = START_WITHIN_MS + SimEndpoint.TIMEOUT_MS + 300;
     private static final long TICK_MS = 50;
-    private static final Rejected NO_RESPONSE =
-            new Rejected(ErrorCode.NETWORK_EXCEPTION, "no response");
+    private static final Rejection NO_RESPONSE =
+            new Rejection(ErrorCode.NETWORK_EXCEPTION, "no response");
 
     private final SimWorld world;
     private final SimQueues queues;
@@ -188,7 +188,7 @@ final class SimWebhook implements QueueSimulation.Worker {
                 for (long offset = range.first(); offset <= range.last(); offset++) {
                     ledger.delivered(offset, range.deliveryCount(), sentNs);
                     lockEndsMs.put(offset, sentNs / MS + LOCK_MS);
-                    var record = new RecordId(key.partition(), offset);
+                    var record = new WebhookRecordId(key.partition(), offset);
                     var job =
                             new Job(
                                     Long.toString(token),
@@ -198,7 +198,9 @@ final class SimWebhook implements QueueSimulation.Worker {
                     var message = new Message("msg_" + offset, record, new byte[0]);
                     var reserved = Objects.requireNonNull(memory.take(100, dispatcher.priority()));
                     dispatcher.add(
-                            List.of(new Delivery(job, record, message, sentNs / MS, reserved)));
+                            List.of(
+                                    new WebhookDelivery(
+                                            job, record, message, sentNs / MS, reserved)));
                 }
             }
         }
@@ -249,7 +251,7 @@ final class SimWebhook implements QueueSimulation.Worker {
                     && nowMs() + SimEndpoint.TIMEOUT_MS > lockEndsMs.getOrDefault(offset, 0L)) {
                 ledger.fail("the request for offset %d can outlast its lock", offset);
             }
-            if (attempt.outcome() == Outcome.DELIVERED) {
+            if (attempt.outcome() == AttemptOutcome.DELIVERED) {
                 accepted.add(offset);
             }
             inFlight.add(offset);
@@ -257,7 +259,7 @@ final class SimWebhook implements QueueSimulation.Worker {
         }
 
         @Override
-        public void settle(Job job, Verdict verdict, @Nullable String reason) {
+        public void settle(Job job, Settlement verdict, @Nullable String reason) {
             Action action = verdict.action();
             if ((action == Action.RELEASE || action == Action.REJECT)
                     && !endpoint.isBad(job.offset())) {

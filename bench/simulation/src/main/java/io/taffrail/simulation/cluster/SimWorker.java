@@ -2,8 +2,8 @@ package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.state.Demand;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -69,7 +69,7 @@ final class SimWorker implements QueueSimulation.Worker {
                         new QueueFetch.Result(
                                 key,
                                 null,
-                                new Rejected(ErrorCode.NETWORK_EXCEPTION, "no response")));
+                                new Rejection(ErrorCode.NETWORK_EXCEPTION, "no response")));
         var unused =
                 queues.call(
                                 address,
@@ -121,11 +121,12 @@ final class SimWorker implements QueueSimulation.Worker {
     }
 
     private void findLeader() {
-        BrokerLife asked = world.brokers().get(random.nextInt(world.brokers().size())).life();
+        SimBrokerIncarnation broker =
+                world.brokers().get(random.nextInt(world.brokers().size())).incarnation();
         PartitionImage known =
-                asked == null
+                broker == null
                         ? null
-                        : asked.link().image().partition(key.topicId(), key.partition());
+                        : broker.link().image().partition(key.topicId(), key.partition());
         leader = known == null ? -1 : known.leader();
     }
 

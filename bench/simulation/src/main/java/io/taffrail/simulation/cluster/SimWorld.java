@@ -7,6 +7,7 @@ import java.util.Random;
 
 /**
  * The state shared by all nodes of a simulated cluster.
+ *
  * @param random chooses delays; the scheduler and the network have their own generators
  * @param brokers in order of id, starting at 1
  * @param isCompacted whether a topic may be compacted, in which case brokers run a compactor

@@ -16,7 +16,7 @@ final class VisibleRecords {
     private int size;
     private final Map<Integer, Integer> lastNumbers = new HashMap<>();
     private final Map<Integer, Integer> leaders = new HashMap<>();
-    private final Map<Integer, Long> shownInEpoch = new HashMap<>();
+    private final Map<Integer, Long> highWatermarksByEpoch = new HashMap<>();
 
     VisibleRecords(int partition) {
         this.partition = partition;
@@ -69,16 +69,16 @@ final class VisibleRecords {
     }
 
     /** Records and checks the high watermark of the leader of an epoch. */
-    void led(int broker, int epoch, long highWatermark, boolean isSettled) {
+    void observeLeader(int broker, int epoch, long highWatermark, boolean isSettled) {
         Integer known = leaders.putIfAbsent(epoch, broker);
         if (known != null && known != broker) {
             throw new Violation(
                     "brokers %d and %d both lead partition %d in epoch %d",
                     known, broker, partition, epoch);
         }
-        shownInEpoch.merge(epoch, highWatermark, Math::max);
+        highWatermarksByEpoch.merge(epoch, highWatermark, Math::max);
         if (isSettled) {
-            shownInEpoch.forEach((other, shown) -> {
+            highWatermarksByEpoch.forEach((other, shown) -> {
                 if (other <= epoch && shown > highWatermark) {
                     throw new Violation(
                             "the high watermark of partition %d goes back from %d in epoch %d to %d in epoch %d",

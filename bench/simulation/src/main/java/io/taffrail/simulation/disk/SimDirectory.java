@@ -29,15 +29,15 @@ final class SimDirectory {
         }
     }
 
-    private Names now = new Names(Map.of(), List.of());
+    private Names current = new Names(Map.of(), List.of());
 
     /** The listing as last synced, and after each change since. */
-    private final ArrayList<Names> possible = new ArrayList<>(List.of(now));
+    private final ArrayList<Names> sinceLastSync = new ArrayList<>(List.of(current));
 
     private Names change() {
-        now = now.copy();
-        possible.add(now);
-        return now;
+        current = current.copy();
+        sinceLastSync.add(current);
+        return current;
     }
 
     void put(String name, SimInode inode) {
@@ -49,7 +49,7 @@ final class SimDirectory {
     }
 
     void remove(String name) {
-        if (now.files.containsKey(name) || now.directories.contains(name)) {
+        if (current.files.containsKey(name) || current.directories.contains(name)) {
             Names names = change();
             names.files.remove(name);
             names.directories.remove(name);
@@ -72,41 +72,41 @@ final class SimDirectory {
 
     SimDirectory copy() {
         var copy = new SimDirectory();
-        copy.now = now.copy();
-        copy.now.files.replaceAll((_, inode) -> inode.copy());
+        copy.current = current.copy();
+        copy.current.files.replaceAll((_, inode) -> inode.copy());
         copy.sync();
         return copy;
     }
 
     void sync() {
-        possible.clear();
-        possible.add(now);
+        sinceLastSync.clear();
+        sinceLastSync.add(current);
     }
 
-    void crash(RandomGenerator chance) {
-        now = possible.get(chance.nextInt(possible.size()));
+    void crash(RandomGenerator random) {
+        current = sinceLastSync.get(random.nextInt(sinceLastSync.size()));
         sync();
     }
 
     @Nullable SimInode fileOrNull(String name) {
-        return now.files.get(name);
+        return current.files.get(name);
     }
 
     boolean hasDirectory(String name) {
-        return now.directories.contains(name);
+        return current.directories.contains(name);
     }
 
     Collection<SimInode> files() {
-        return now.files.values();
+        return current.files.values();
     }
 
     Collection<String> fileNames() {
-        return now.files.keySet();
+        return current.files.keySet();
     }
 
     List<String> names() {
-        var all = new TreeSet<>(now.files.keySet());
-        all.addAll(now.directories);
+        var all = new TreeSet<>(current.files.keySet());
+        all.addAll(current.directories);
         return List.copyOf(all);
     }
 }

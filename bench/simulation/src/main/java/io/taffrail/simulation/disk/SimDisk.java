@@ -23,7 +23,7 @@ public class SimDisk implements Disk {
 
     private static final int NAME_LENGTH_MAX = 255;
 
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final TreeMap<Path, SimDirectory> directories = new TreeMap<>();
 
     /** Removed directories, which a crash may restore. */
@@ -36,8 +36,8 @@ public class SimDisk implements Disk {
     private boolean hasFailed;
     private LongSupplier clock = () -> 0;
 
-    public SimDisk(RandomGenerator chance) {
-        this.chance = chance;
+    public SimDisk(RandomGenerator random) {
+        this.random = random;
     }
 
     /**
@@ -51,13 +51,13 @@ public class SimDisk implements Disk {
         removed.forEach(directories::putIfAbsent);
         removed.clear();
         for (SimDirectory directory : directories.values()) {
-            directory.crash(chance);
+            directory.crash(random);
         }
         // A directory survives only if its parent still lists it.
         directories.keySet().removeIf(path -> !isReachable(path));
         for (SimDirectory directory : directories.values()) {
             for (SimInode inode : directory.files()) {
-                inode.crash(chance);
+                inode.crash(random);
             }
         }
     }
@@ -80,19 +80,20 @@ public class SimDisk implements Disk {
         shortagePercent = percent;
     }
 
-    private boolean isShort() {
-        return shortagePercent > 0 && chance.nextInt(100) < shortagePercent;
+    private boolean isOutOfSpace() {
+        return shortagePercent > 0 && random.nextInt(100) < shortagePercent;
     }
 
     void requireSpace(String operation, Path path) throws DiskFullException {
-        if (isShort()) {
+        if (isOutOfSpace()) {
             throw new DiskFullException("no space left to " + operation + " " + path);
         }
     }
 
     /** The number of bytes of an append that are written. */
-    int fitting(int bytes) {
-        return Math.clamp(freeBytes(), 0, bytes > 0 && isShort() ? chance.nextInt(bytes) : bytes);
+    int writableBytes(int bytes) {
+        return Math.clamp(
+                freeBytes(), 0, bytes > 0 && isOutOfSpace() ? random.nextInt(bytes) : bytes);
     }
 
     /** Fails the next sync after the given number of successful ones. */
@@ -106,8 +107,8 @@ public class SimDisk implements Disk {
     }
 
     /** Returns a disk on which everything that processes currently see is durable. */
-    public SimDisk copy(RandomGenerator chanceOfCopy) {
-        var copy = new SimDisk(chanceOfCopy);
+    public SimDisk copy(RandomGenerator randomOfCopy) {
+        var copy = new SimDisk(randomOfCopy);
         directories.forEach((path, directory) -> copy.directories.put(path, directory.copy()));
         return copy;
     }
@@ -181,7 +182,7 @@ public class SimDisk implements Disk {
 
     @Override
     public boolean exists(Path path) {
-        SimDirectory holder = holderOf(path);
+        SimDirectory holder = parentOf(path);
         return directories.containsKey(path)
                 || holder != null && holder.fileOrNull(nameOf(path)) != null;
     }
@@ -215,7 +216,7 @@ public class SimDisk implements Disk {
                 createDirectories(parent);
             }
             directories.put(directory, new SimDirectory());
-            SimDirectory holder = holderOf(directory);
+            SimDirectory holder = parentOf(directory);
             if (holder != null) {
                 holder.putDirectory(nameOf(directory));
             }
@@ -231,7 +232,7 @@ public class SimDisk implements Disk {
             }
             removed.put(path, directories.remove(path));
         }
-        SimDirectory holder = holderOf(path);
+        SimDirectory holder = parentOf(path);
         if (holder != null) {
             holder.remove(nameOf(path));
         }
@@ -300,14 +301,14 @@ public class SimDisk implements Disk {
     }
 
     private SimDirectory directoryOf(Path path) throws IOException {
-        SimDirectory directory = holderOf(path);
+        SimDirectory directory = parentOf(path);
         if (directory == null) {
             throw new NoSuchFileException(String.valueOf(path.getParent()));
         }
         return directory;
     }
 
-    private @Nullable SimDirectory holderOf(Path path) {
+    private @Nullable SimDirectory parentOf(Path path) {
         Path parent = path.getParent();
         return parent == null ? null : directories.get(parent);
     }

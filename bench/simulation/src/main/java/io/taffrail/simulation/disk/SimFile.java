@@ -42,7 +42,7 @@ final class SimFile implements AppendFile {
         for (int i = 0; i < count; i++) {
             total += buffers[i].remaining();
         }
-        int fitting = disk.fitting(total);
+        int fitting = disk.writableBytes(total);
         byte[] bytes = new byte[fitting];
         int at = 0;
         for (int i = 0; i < count; i++) {
@@ -80,7 +80,7 @@ final class SimFile implements AppendFile {
         if (sizeBytes > 0 && sizeBytes < inode.size) {
             disk.requireSpace("truncate", path);
         }
-        inode.cut((int) sizeBytes);
+        inode.truncate((int) sizeBytes);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class SimInode {
     /**
      * A write at a position, or a truncation, which has no bytes and the new size as its position.
      */
-    private record Change(int position, byte[] bytes, boolean isCut) {}
+    private record Change(int position, byte[] bytes, boolean isTruncation) {}
 
     void write(byte[] bytes, int count) {
         if (size + count > content.length) {
@@ -40,7 +40,7 @@ final class SimInode {
         unsynced.add(new Change(position, bytes, false));
     }
 
-    void cut(int newSize) {
+    void truncate(int newSize) {
         if (newSize < size) {
             Arrays.fill(content, newSize, size, (byte) 0);
             size = newSize;
@@ -67,8 +67,8 @@ final class SimInode {
         unsynced.add(new Change(size, new byte[0], true));
     }
 
-    void crash(RandomGenerator chance) {
-        byte[] found = replay(chance);
+    void crash(RandomGenerator random) {
+        byte[] found = replay(random);
         content = Arrays.copyOf(found, Math.max(found.length, 256));
         size = found.length;
         durable = found;
@@ -76,19 +76,19 @@ final class SimInode {
     }
 
     /** Applies a prefix of the changes. The last one may be torn, with unwritten sectors. */
-    private byte[] replay(RandomGenerator chance) {
+    private byte[] replay(RandomGenerator random) {
         byte[] found = durable;
-        int kept = chance.nextInt(unsynced.size() + 1);
+        int kept = random.nextInt(unsynced.size() + 1);
         for (int i = 0; i < kept; i++) {
             Change change = unsynced.get(i);
-            boolean isTorn = i == kept - 1 && chance.nextInt(2) == 0;
-            found = isTorn ? torn(found, change, chance) : applied(found, change);
+            boolean isTorn = i == kept - 1 && random.nextInt(2) == 0;
+            found = isTorn ? torn(found, change, random) : applied(found, change);
         }
         return found;
     }
 
     private static byte[] applied(byte[] before, Change change) {
-        if (change.isCut) {
+        if (change.isTruncation) {
             return Arrays.copyOf(before, Math.min(before.length, change.position));
         }
         int end = change.position + change.bytes.length;
@@ -97,25 +97,25 @@ final class SimInode {
         return after;
     }
 
-    private static byte[] torn(byte[] before, Change change, RandomGenerator chance) {
-        if (change.isCut) {
+    private static byte[] torn(byte[] before, Change change, RandomGenerator random) {
+        if (change.isTruncation) {
             return before;
         }
-        int count = chance.nextInt(change.bytes.length + 1);
+        int count = random.nextInt(change.bytes.length + 1);
         if (change.position < before.length) {
             byte[] mixed = before.clone();
             System.arraycopy(change.bytes, 0, mixed, change.position, count);
             return mixed;
         }
         byte[] after = applied(before, change);
-        if (chance.nextInt(2) == 0) {
+        if (random.nextInt(2) == 0) {
             // The file size was updated, but the data was not written.
             Arrays.fill(after, change.position + count, after.length, (byte) 0);
             return after;
         }
         after = Arrays.copyOf(after, change.position + count);
         for (int at = change.position; at < after.length; at += SECTOR_BYTES) {
-            if (chance.nextInt(8) == 0) {
+            if (random.nextInt(8) == 0) {
                 Arrays.fill(after, at, Math.min(at + SECTOR_BYTES, after.length), (byte) 0);
             }
         }

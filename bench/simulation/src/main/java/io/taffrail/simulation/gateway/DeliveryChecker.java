@@ -23,7 +23,7 @@ final class DeliveryChecker {
 
     /**
      * @param chunksAhead the end offsets of the chunks that each other partition has sent in the
-     * meantime
+     *     meantime
      */
     private record Backlog(
             long position, long sinceNs, Map<TopicPartition, Set<Long>> chunksAhead) {}

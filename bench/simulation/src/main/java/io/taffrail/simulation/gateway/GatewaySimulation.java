@@ -76,7 +76,7 @@ public final class GatewaySimulation {
                         p -> cluster.leader(SimTableClient.TOPIC, p),
                         random);
         long endNs = cluster.scheduler.nowNs() + (1_000 + random.nextInt(6_000)) * SimDeployment.MS;
-        cluster.strikeUntil(endNs, 100 + random.nextInt(1_500));
+        cluster.injectFaultsUntil(endNs, 100 + random.nextInt(1_500));
         cluster.healAfter(endNs);
         writers.forEach(SimWriter::stop);
         table.stop();

@@ -3,7 +3,7 @@ package io.taffrail.simulation.gateway;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.OpenStreams;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
@@ -72,7 +72,7 @@ public final class MemberSimulation {
     private final Random random;
 
     private final boolean isFromEarliest;
-    private final CompletableFuture<Void> calm = new CompletableFuture<>();
+    private final CompletableFuture<Void> faultsEnded = new CompletableFuture<>();
     private boolean isWriting = true;
     private int partitions;
     private boolean areClientsAway;
@@ -133,7 +133,7 @@ public final class MemberSimulation {
             long durationMs = (isLong ? 70_000 : 3_000) + random.nextInt(9_000);
             long endNs = cluster.scheduler.nowNs() + durationMs * MS;
             if (hasFaults && !outlivesTopic) {
-                cluster.strikeUntil(endNs, 300 + random.nextInt(5_000));
+                cluster.injectFaultsUntil(endNs, 300 + random.nextInt(5_000));
             }
             if (purges) {
                 purge();
@@ -149,7 +149,7 @@ public final class MemberSimulation {
             }
             cluster.runFor((endNs - cluster.scheduler.nowNs()) / MS);
             cluster.healAfter(endNs);
-            calm.complete(null);
+            faultsEnded.complete(null);
             cluster.runFor(1_000);
             isWriting = false;
             return check();
@@ -192,7 +192,7 @@ public final class MemberSimulation {
     }
 
     private void purge() {
-        if (isCalm()) {
+        if (haveFaultsEnded()) {
             return;
         }
         int partition = random.nextInt(partitions);
@@ -205,7 +205,7 @@ public final class MemberSimulation {
                     gateway.client
                             .purge(new TopicPartition(TOPIC, partition), topicId(), offset)
                             .thenAccept(response -> {
-                                if (response.equals(Answer.of(true))) {
+                                if (response.equals(CallResult.of(true))) {
                                     ledger.purged(topicId(), partition, offset);
                                 }
                             }));
@@ -261,7 +261,7 @@ public final class MemberSimulation {
                         return false;
                     }
                     nextNs[0] = cluster.scheduler.nowNs() + 500 * MS;
-                    lacking[0] = lacking();
+                    lacking[0] = unmetCondition();
                     return lacking[0].isEmpty();
                 });
         Map<Place, Long> required = required();
@@ -274,7 +274,7 @@ public final class MemberSimulation {
     }
 
     /** Describes the first condition that is not met yet, or returns an empty string. */
-    private String lacking() {
+    private String unmetCondition() {
         for (int p = 0; p < partitions; p++) {
             PartitionView view = cluster.leader(TOPIC, p);
             if (view == null
@@ -328,16 +328,16 @@ public final class MemberSimulation {
     }
 
     /** Whether a client misbehaves at this point. No client does after the faults have ended. */
-    boolean happens(Random dice, double probability) {
-        return !isCalm() && dice.nextDouble() < probability;
+    boolean misbehaves(Random dice, double probability) {
+        return !haveFaultsEnded() && dice.nextDouble() < probability;
     }
 
-    boolean isCalm() {
-        return calm.isDone();
+    boolean haveFaultsEnded() {
+        return faultsEnded.isDone();
     }
 
-    void whenCalm(Runnable task) {
-        calm.thenRun(task);
+    void whenFaultsEnded(Runnable task) {
+        faultsEnded.thenRun(task);
     }
 
     /**

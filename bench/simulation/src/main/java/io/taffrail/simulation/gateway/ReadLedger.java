@@ -112,7 +112,7 @@ final class ReadLedger {
     }
 
     /** A member that has kept its session must stop reading before the next owner starts. */
-    void handed(SimSocket member, int partition) {
+    void delivered(SimSocket member, int partition) {
         if (of(replaced, partition).contains(member)) {
             scheduler.fail(new Violation("two members read partition %d", partition));
         }

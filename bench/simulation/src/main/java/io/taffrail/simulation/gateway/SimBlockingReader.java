@@ -1,6 +1,6 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 /** A gateway's client for code that blocks on its responses. */
 record SimBlockingReader(SimGateway gateway, SimThreads threads) implements PartitionReader {
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
         return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
@@ -30,19 +30,19 @@ record SimBlockingReader(SimGateway gateway, SimThreads threads) implements Part
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
         return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(
+    public CompletableFuture<CallResult<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation isolation) {
         return threads.joinable(
                 gateway.process, gateway.client.offset(partition, timestampMs, isolation));
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
         return threads.joinable(
                 gateway.process, gateway.client.offsets(partitions, timestampMs, isolation));

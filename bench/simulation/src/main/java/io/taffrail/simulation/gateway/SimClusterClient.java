@@ -6,8 +6,7 @@ import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
@@ -15,6 +14,7 @@ import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
@@ -22,7 +22,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.CommittedBatches;
@@ -73,13 +73,13 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     }
 
     @Override
-    public CompletableFuture<Answer<Produced>> produce(
-            TopicPartition partition, ByteBuffer batch, Acks acks, int timeoutMs) {
+    public CompletableFuture<CallResult<Produced>> produce(
+            TopicPartition partition, ByteBuffer batch, ProduceAcks acks, int timeoutMs) {
         return leaders.append(partition, batch, AppendOrigin.CLIENT, null);
     }
 
     @Override
-    public CompletableFuture<Answer<Produced>> produce(
+    public CompletableFuture<CallResult<Produced>> produce(
             String id, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         var header = new BatchHeader().wrap(batch, batch.position());
         var claim =
@@ -98,13 +98,13 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> begin(String id, int timeoutMs) {
-        return gateways.ask(
+    public CompletableFuture<CallResult<ProducerIdentity>> begin(String id, int timeoutMs) {
+        return gateways.call(
                 calls,
-                CoordinatorShards.shardOfTransaction(id, image.get()),
+                CoordinatorPartitioner.partitionOfTransaction(id, image.get()),
                 (gateway, respond) ->
                         gateway.ids()
-                                .ask(free -> new Begin(id, timeoutMs, null, free))
+                                .submit(free -> new Begin(id, timeoutMs, null, free))
                                 .thenAccept(respond));
     }
 
@@ -131,29 +131,30 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> end(
+    public CompletableFuture<CallResult<ProducerIdentity>> end(
             String id, ProducerIdentity producer, boolean isCommitted) {
         Long delayNs = endDelaysNs.remove(id);
         if (delayNs != null) {
             return after(delayNs).thenCompose(_ -> end(id, producer, isCommitted));
         }
-        return gateways.ask(
+        return gateways.call(
                 calls,
-                CoordinatorShards.shardOfTransaction(id, image.get()),
+                CoordinatorPartitioner.partitionOfTransaction(id, image.get()),
                 (gateway, respond) ->
                         gateway.ids()
-                                .ask(free -> new End(id, producer, isCommitted, true, true, free))
+                                .submit(free ->
+                                        new End(id, producer, isCommitted, true, true, free))
                                 .thenAccept(respond));
     }
 
     @Override
-    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    public CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String id, ProducerIdentity producer, String group, Map<TopicPartition, Long> offsets) {
         return commitOffsets(id, producer, Committer.outside(group), offsets);
     }
 
     @Override
-    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    public CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String id, ProducerIdentity producer, Committer by, Map<TopicPartition, Long> offsets) {
         if (nextOffsetsDelayNs > 0) {
             CompletableFuture<Void> due = after(nextOffsetsDelayNs);
@@ -172,9 +173,9 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                         CoordinatedTopics.CONSUMER_OFFSETS,
                         0,
                         true);
-        return gateways.ask(
+        return gateways.call(
                 calls,
-                CoordinatorShards.shardOf(by.group(), image.get()),
+                CoordinatorPartitioner.partitionOf(by.group(), image.get()),
                 (gateway, respond) -> {
                     // The request names its topics, and the coordinator looks up their ids.
                     var commit =
@@ -187,13 +188,13 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
         return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
@@ -206,7 +207,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                     image.get().clusterId().isEmpty()
                             ? ErrorCode.LEADER_NOT_AVAILABLE
                             : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-            return CompletableFuture.completedFuture(Answer.refused(reason, "no such topic"));
+            return CompletableFuture.completedFuture(CallResult.failure(reason, "no such topic"));
         }
         return leaders.<Fetched>toLeader(
                         partition,
@@ -217,7 +218,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                                                 () -> {
                                                     if (!found.id().topicId().equals(topic.id())) {
                                                         respond.accept(
-                                                                Answer.refused(
+                                                                CallResult.failure(
                                                                         ErrorCode.UNKNOWN_TOPIC_ID,
                                                                         "another topic"));
                                                     } else if (found.view() == null) {
@@ -225,7 +226,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                                                         respond.accept(endUnknown());
                                                     } else {
                                                         respond.accept(
-                                                                SimLeaders.standing(
+                                                                SimLeaders.readInEpoch(
                                                                         found,
                                                                         epoch,
                                                                         view ->
@@ -240,7 +241,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     }
 
     /** Completes with whether the leader has confirmed the deletion. */
-    CompletableFuture<Answer<Boolean>> purge(
+    CompletableFuture<CallResult<Boolean>> purge(
             TopicPartition partition, UUID topicId, long beforeOffset) {
         return leaders.toLeader(
                 partition,
@@ -249,21 +250,22 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                         found.deleteRecordsBefore(beforeOffset)
                                 .thenAccept(result ->
                                         respond.accept(
-                                                Answer.of(result instanceof RecordsDeleted.Done)));
+                                                CallResult.of(
+                                                        result instanceof RecordsDeleted.Done)));
                     }
                 });
     }
 
-    private static Answer<Fetched> endUnknown() {
-        return Answer.of(new Fetched(ByteBuffer.allocate(0), -1, -1));
+    private static CallResult<Fetched> endUnknown() {
+        return CallResult.of(new Fetched(ByteBuffer.allocate(0), -1, -1));
     }
 
-    private static Answer<Fetched> read(
+    private static CallResult<Fetched> read(
             PartitionView view, long offset, int maxBytes, Isolation isolation) {
         long end = end(view, isolation);
         try {
             if (!(view.log().readRecords(offset, maxBytes, end, true) instanceof LogSlice slice)) {
-                return Answer.refused(ErrorCode.OFFSET_OUT_OF_RANGE, "offset " + offset);
+                return CallResult.failure(ErrorCode.OFFSET_OUT_OF_RANGE, "offset " + offset);
             }
             ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
             if (slice.file() != null) {
@@ -277,14 +279,14 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                             : view.log().abortedIn(slice, end).stream()
                                     .map(each -> new Aborted(each.producerId(), each.firstOffset()))
                                     .toList();
-            return Answer.of(
+            return CallResult.of(
                     new Fetched(
                             CommittedBatches.of(batches.flip(), aborted),
                             view.highWatermark(),
                             view.log().logStartOffset(),
                             end));
         } catch (IOException e) {
-            return Answer.refused(ErrorCode.KAFKA_STORAGE_ERROR, e.toString());
+            return CallResult.failure(ErrorCode.KAFKA_STORAGE_ERROR, e.toString());
         }
     }
 
@@ -293,13 +295,13 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
         return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
     /** A run is far shorter than any retention, so every requested timestamp precedes the log. */
     @Override
-    public CompletableFuture<Answer<Long>> offset(
+    public CompletableFuture<CallResult<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation isolation) {
         if (timestampMs != LATEST) {
             return leaders.offset(partition, EARLIEST);
@@ -309,13 +311,13 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                 partition,
                 (_, found, respond) ->
                         respond.accept(
-                                SimLeaders.standing(
+                                SimLeaders.readInEpoch(
                                         found,
                                         epoch,
                                         view ->
                                                 view.isSettled()
-                                                        ? Answer.of(end(view, isolation))
-                                                        : Answer.refused(
+                                                        ? CallResult.of(end(view, isolation))
+                                                        : CallResult.failure(
                                                                 ErrorCode.OFFSET_NOT_AVAILABLE,
                                                                 "the leader is new"))));
     }

@@ -11,10 +11,10 @@ import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.simulation.cluster.BrokerLife;
 import io.taffrail.simulation.cluster.ClusterChecker;
-import io.taffrail.simulation.cluster.Faults;
 import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
+import io.taffrail.simulation.cluster.SimFaults;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.cluster.SimWorld;
@@ -42,14 +42,15 @@ final class SimDeployment {
     private static final int FIRST_CLIENT = 100;
 
     /** The cluster simulation covers lost and damaged replicas. */
-    private static final Set<Faults.Kind> EXCLUDED = Set.of(Faults.Kind.WIPE, Faults.Kind.ROT);
+    private static final Set<SimFaults.Kind> EXCLUDED =
+            Set.of(SimFaults.Kind.WIPE, SimFaults.Kind.ROT);
 
     final SimWorld world;
     final SimScheduler scheduler;
     final SimCoordinators coordinators = new SimCoordinators();
 
     private final Random random;
-    private final Faults faults;
+    private final SimFaults faults;
     private final Map<Integer, SimGateway> gateways = new TreeMap<>();
     private long nextProducerId = 1;
     private int nextAddress = FIRST_CLIENT;
@@ -58,7 +59,7 @@ final class SimDeployment {
         this.random = random;
         world = SimWorld.of(random, BROKERS, new ClusterChecker(BROKERS, 0, 1), false);
         scheduler = world.scheduler();
-        faults = new Faults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
+        faults = new SimFaults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
     }
 
     void start() {
@@ -147,18 +148,18 @@ final class SimDeployment {
     }
 
     /** Injects faults at roughly the given interval. */
-    void strikeUntil(long endNs, long everyMs) {
+    void injectFaultsUntil(long endNs, long everyMs) {
         scheduler.after(
                 1 + random.nextLong(2 * everyMs * MS),
                 () -> {
                     if (scheduler.nowNs() < endNs) {
-                        strike();
-                        strikeUntil(endNs, everyMs);
+                        injectFault();
+                        injectFaultsUntil(endNs, everyMs);
                     }
                 });
     }
 
-    private void strike() {
+    private void injectFault() {
         SimCoordinator node = coordinators.all().get(random.nextInt(GATEWAYS));
         switch (random.nextInt(6)) {
             case 0 -> {
@@ -166,11 +167,11 @@ final class SimDeployment {
                 assemble(node);
             }
             case 1 -> {
-                SimProcess process = node.life().process();
+                SimProcess process = node.incarnation().process();
                 process.pause();
                 scheduler.after(1 + random.nextLong(4_000 * MS), process::resume);
             }
-            default -> faults.strike();
+            default -> faults.inject();
         }
     }
 
@@ -185,7 +186,8 @@ final class SimDeployment {
     @Nullable PartitionView leader(String topic, int partition) {
         PartitionImage image =
                 Objects.requireNonNull(world.controllers().image().partition(topic, partition));
-        BrokerLife life = image.hasLeader() ? world.broker(image.leader()).life() : null;
+        SimBrokerIncarnation life =
+                image.hasLeader() ? world.broker(image.leader()).incarnation() : null;
         Partitions all = life == null ? null : life.partitions();
         Partition found = all == null ? null : all.find(topic, partition);
         PartitionView view = found == null ? null : found.view();

@@ -1,6 +1,6 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
@@ -42,12 +42,14 @@ final class SimFollower {
     private void read() {
         SimGateway gateway = anyGateway.get();
         var cursor = new ReadCursor(gateway.client.of(Isolation.COMMITTED), partition, position);
-        calls.<Read>ask(
+        calls.<Read>call(
                         gateway.id,
                         gateway.process,
                         2_000,
                         respond ->
-                                cursor.read(2_000, 100).thenApply(Answer::of).thenAccept(respond))
+                                cursor.read(2_000, 100)
+                                        .thenApply(CallResult::of)
+                                        .thenAccept(respond))
                 .thenAccept(response ->
                         calls.process()
                                 .after(

@@ -1,27 +1,27 @@
 package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.idempotency.IdempotencyPartitions;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
-import io.taffrail.gateway.idempotency.KeyShards;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.KeyedWrites;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.Deliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.ProducerLimits;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TransactionLimits;
 import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.transaction.TransactionPorts;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -60,7 +60,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     private final SimLink link;
     private final LongSupplier producerIds;
     private final BatchingProducer producer;
-    private final KeyShards shards;
+    private final IdempotencyPartitions keyPartitions;
     private long followedIndex;
 
     /**
@@ -74,8 +74,8 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
             LongSupplier producerIds,
             Random random) {
         this.id = node.id();
-        this.process = node.life().process();
-        this.link = node.life().link();
+        this.process = node.incarnation().process();
+        this.link = node.incarnation().link();
         this.producerIds = producerIds;
         var calls = new SimCalls(world, id, process);
         var clock = new SimClock(world.scheduler());
@@ -110,17 +110,18 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
                         _ -> false,
                         _ -> {});
         transactions = new TransactionPool(ports, id);
-        shards = new KeyShards(ports, client, id, () -> -1, IndexSpace.onHeap(1 << 20));
+        keyPartitions =
+                new IdempotencyPartitions(ports, client, id, () -> -1, IndexSpace.onHeap(1 << 20));
         KeyedWrites others =
                 (owner, write, timeoutMs) -> {
                     SimGateway to = all.apply(owner);
-                    return calls.ask(
+                    return calls.call(
                             owner,
                             to.process,
                             timeoutMs,
-                            respond -> to.shards.submit(write).thenAccept(respond));
+                            respond -> to.keyPartitions.submit(write).thenAccept(respond));
                 };
-        keyed = new IdempotentWrites(ports, this, this, shards, others, id);
+        keyed = new IdempotentWrites(ports, this, this, keyPartitions, others, id);
         tables = new SimTables(this, calls, deliveryMs);
         process.after(0, this::followMetadata);
     }
@@ -128,27 +129,27 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     private void followMetadata() {
         if (image().appliedIndex() != followedIndex) {
             followedIndex = image().appliedIndex();
-            shards.follow(image());
+            keyPartitions.follow(image());
         }
         process.after(10_000_000, this::followMetadata);
     }
 
     /** A plain POST of one record. */
-    CompletableFuture<Answer<Places>> post(String topic, NewRecord record) {
-        var response = new CompletableFuture<Answer<Places>>();
+    CompletableFuture<CallResult<RecordPositions>> post(String topic, NewRecord record) {
+        var response = new CompletableFuture<CallResult<RecordPositions>>();
         var sink =
                 new Deliveries() {
                     @Override
                     public void delivered(
                             int tag, int count, int partition, long offset, long timeMs) {
-                        var places = new Places(1);
+                        var places = new RecordPositions(1);
                         places.set(0, partition, offset, timeMs);
-                        response.complete(Answer.of(places));
+                        response.complete(CallResult.of(places));
                     }
 
                     @Override
-                    public void refused(int tag, int count, Rejected why) {
-                        response.complete(Answer.refused(why));
+                    public void rejected(int tag, int count, Rejection why) {
+                        response.complete(CallResult.failure(why));
                     }
                 };
         topic(topic)
@@ -158,10 +159,10 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
                                         CallerAccess.unlimited(),
                                         found,
                                         record,
-                                        Acks.ALL,
+                                        ProduceAcks.ALL,
                                         BATCH_BYTES_MAX,
                                         sink),
-                        why -> sink.refused(0, 1, why));
+                        why -> sink.rejected(0, 1, why));
         return response;
     }
 
@@ -171,15 +172,15 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> newProducerId() {
+    public CompletableFuture<CallResult<ProducerIdentity>> newProducerId() {
         return CompletableFuture.completedFuture(
-                Answer.of(new ProducerIdentity(producerIds.getAsLong(), (short) 0)));
+                CallResult.of(new ProducerIdentity(producerIds.getAsLong(), (short) 0)));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly) {
+    public CompletableFuture<CallResult<Done>> createTopic(NewTopic topic, boolean validateOnly) {
         return CompletableFuture.completedFuture(
-                Answer.refused(
+                CallResult.failure(
                         ErrorCode.TOPIC_ALREADY_EXISTS, "the simulation creates all topics"));
     }
 
@@ -194,18 +195,18 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
+    public CompletableFuture<CallResult<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
         throw unexpected();
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> createPartitions(
+    public CompletableFuture<CallResult<Done>> createPartitions(
             String topic, int totalCount, boolean validateOnly) {
         throw unexpected();
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> alterConfigs(
+    public CompletableFuture<CallResult<Done>> alterConfigs(
             ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
         throw unexpected();
     }

@@ -1,13 +1,13 @@
 package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
+import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.GroupMember;
@@ -15,7 +15,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.simulation.transaction.SimCalls;
 import io.taffrail.simulation.transaction.SimCoordinator;
 import io.taffrail.simulation.transaction.SimCoordinators;
@@ -61,7 +61,7 @@ final class SimMemberCalls implements GroupCalls {
     }
 
     @Override
-    public CompletableFuture<Answer<Beat>> heartbeat(Heartbeat beat) {
+    public CompletableFuture<CallResult<HeartbeatResponse>> heartbeat(Heartbeat beat) {
         Set<TopicPartition> owned = beat.owned();
         var request =
                 new io.taffrail.gateway.coordinator.group.consumer.Heartbeat(
@@ -79,7 +79,8 @@ final class SimMemberCalls implements GroupCalls {
                         "/host",
                         true);
         long sentNs = nowNs();
-        return this.<HeartbeatAnswer>ask(beat.group(), node -> node.groups().ask(request))
+        return this.<ConsumerHeartbeatResult>send(
+                        beat.group(), node -> node.groups().route(request))
                 .thenApply(response -> {
                     response.accept(
                             _ -> {
@@ -103,7 +104,7 @@ final class SimMemberCalls implements GroupCalls {
         return PartitionSet.of(topics);
     }
 
-    private Answer<Beat> byName(HeartbeatAnswer response) {
+    private CallResult<HeartbeatResponse> byName(ConsumerHeartbeatResult response) {
         PartitionSet assignment = response.assignment();
         Set<TopicPartition> assigned = new HashSet<>();
         Map<String, UUID> topicIds = new HashMap<>();
@@ -120,17 +121,17 @@ final class SimMemberCalls implements GroupCalls {
             });
         }
         return unknown.isEmpty()
-                ? Answer.of(
-                        new Beat(
+                ? CallResult.of(
+                        new HeartbeatResponse(
                                 response.memberEpoch(),
                                 response.heartbeatIntervalMs(),
                                 assignment == null ? null : assigned,
                                 topicIds))
-                : Answer.refused(ErrorCode.UNKNOWN_TOPIC_ID, unknown + " is not known here");
+                : CallResult.failure(ErrorCode.UNKNOWN_TOPIC_ID, unknown + " is not known here");
     }
 
     @Override
-    public CompletableFuture<Answer<Committed>> commit(
+    public CompletableFuture<CallResult<Committed>> commit(
             String group,
             String memberId,
             int memberEpoch,
@@ -140,28 +141,28 @@ final class SimMemberCalls implements GroupCalls {
     }
 
     @Override
-    public CompletableFuture<Answer<Committed>> commit(
+    public CompletableFuture<CallResult<Committed>> commit(
             Committer by,
             Map<TopicPartition, Long> nextOffsets,
             Map<TopicPartition, String> notes,
             Map<String, UUID> topicIds) {
         Commit commit = request(by, nextOffsets, topicIds, gateway.image());
         long sentNs = nowNs();
-        return ask(
+        return send(
                 by.group(),
                 node -> {
                     for (Offset offset : commit.offsets()) {
                         UUID topicId = offset.topicId();
                         if (topicId == null || node.link().image().topic(topicId) == null) {
                             return CompletableFuture.completedFuture(
-                                    Answer.refused(ErrorCode.UNKNOWN_TOPIC_ID, "deleted"));
+                                    CallResult.failure(ErrorCode.UNKNOWN_TOPIC_ID, "deleted"));
                         }
                     }
                     return node.groups()
-                            .askInOrder(commit, sentNs)
+                            .submitInOrder(commit, sentNs)
                             .thenApply(SimMemberCalls::committed)
                             .thenApply(response -> {
-                                if (response instanceof Answer.Given<Committed>) {
+                                if (response instanceof CallResult.Success<Committed>) {
                                     commit.offsets()
                                             .forEach(offset -> ledger.committed(offset, sentNs));
                                 }
@@ -192,54 +193,57 @@ final class SimMemberCalls implements GroupCalls {
                 offsets);
     }
 
-    static Answer<Committed> committed(Answer<Results> response) {
+    static CallResult<Committed> committed(CallResult<Results> response) {
         return response.flatMap(results ->
-                results.refusals().stream()
+                results.rejections().stream()
                         .filter(Objects::nonNull)
                         .findFirst()
-                        .map(Answer::<Committed>refused)
-                        .orElse(Answer.of(Committed.DONE)));
+                        .map(CallResult::<Committed>failure)
+                        .orElse(CallResult.of(Committed.DONE)));
     }
 
     @Override
-    public CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
+    public CompletableFuture<CallResult<Map<TopicPartition, Position>>> positions(
             String group, List<TopicPartition> partitions) {
         TopicImage topic = gateway.image().topic(MemberSimulation.TOPIC);
-        return this.<List<Found>>ask(
+        return this.<List<Found>>send(
                         group,
                         node ->
                                 topic == null || node.link().image().topic(topic.id()) == null
                                         ? CompletableFuture.completedFuture(
-                                                Answer.refused(
+                                                CallResult.failure(
                                                         ErrorCode.UNKNOWN_TOPIC_ID, "deleted"))
-                                        : node.groups().ask(new Fetch(group, null, -1, partitions)))
+                                        : node.groups()
+                                                .route(new Fetch(group, null, -1, partitions)))
                 .thenApply(response -> response.flatMap(SimMemberCalls::stable));
     }
 
-    private static Answer<Map<TopicPartition, Position>> stable(List<Found> all) {
+    private static CallResult<Map<TopicPartition, Position>> stable(List<Found> all) {
         Map<TopicPartition, Position> positions = new HashMap<>();
         for (Found found : all) {
             if (found.isOpen()) {
-                return Answer.refused(ErrorCode.UNSTABLE_OFFSET_COMMIT, "a transaction is open");
+                return CallResult.failure(
+                        ErrorCode.UNSTABLE_OFFSET_COMMIT, "a transaction is open");
             }
             if (found.offset() != null) {
                 positions.put(found.partition(), new Position(found.offset().offset(), ""));
             }
         }
-        return Answer.of(positions);
+        return CallResult.of(positions);
     }
 
     /** Requests share a connection, so a request that is overtaken by a later one is lost. */
-    private <T> CompletableFuture<Answer<T>> ask(
-            String group, Function<SimCoordinator.Life, CompletableFuture<Answer<T>>> request) {
+    private <T> CompletableFuture<CallResult<T>> send(
+            String group,
+            Function<SimCoordinator.Incarnation, CompletableFuture<CallResult<T>>> request) {
         long number = ++sent;
-        return coordinators.ask(
+        return coordinators.call(
                 calls,
-                CoordinatorShards.shardOf(group, gateway.image()),
+                CoordinatorPartitioner.partitionOf(group, gateway.image()),
                 (node, respond) -> {
                     if (number < arrived) {
                         respond.accept(
-                                Answer.refused(
+                                CallResult.failure(
                                         ErrorCode.NETWORK_EXCEPTION, "the connection was closed"));
                     } else {
                         arrived = number;

@@ -6,7 +6,7 @@ import io.taffrail.gateway.consume.PullConsumer;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.consume.PullLimits;
 import io.taffrail.gateway.consume.PullOptions;
-import io.taffrail.gateway.consume.PullRefused;
+import io.taffrail.gateway.consume.PullRejectedException;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.stream.ResumeToken;
@@ -48,7 +48,7 @@ final class SimPullClient {
         threads.start(() -> {
             try {
                 consume(consumers, threads);
-            } catch (PullRefused e) {
+            } catch (PullRejectedException e) {
                 // The client starts again with a new instance.
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
@@ -92,21 +92,21 @@ final class SimPullClient {
         long number = 1;
         boolean knowsNumber = true;
         var checker = new DeliveryChecker(run);
-        while (!run.happens(random, 0.02) && !run.areClientsAway()) {
+        while (!run.misbehaves(random, 0.02) && !run.areClientsAway()) {
             boolean isProcessed = false;
             try (PullBatch batch =
                     consumer.poll(
                             0,
-                            run.isCalm()
+                            run.haveFaultsEnded()
                                     ? 1 << 20
                                     : MemberSimulation.logUniform(random, 1, 1 << 20),
                             knowsNumber ? number : null,
                             () -> false)) {
                 number = batch.number();
-                if (run.happens(random, 0.1)) {
+                if (run.misbehaves(random, 0.1)) {
                     consumer.unsent(batch);
                     number++;
-                } else if (!run.happens(random, 0.2)) {
+                } else if (!run.misbehaves(random, 0.2)) {
                     process(batch, checker);
                     isProcessed = true;
                     number++;
@@ -120,8 +120,10 @@ final class SimPullClient {
                 }
             }
             threads.sleep(
-                    run.happens(random, 0.03) ? random.nextInt(8_000) : 20 + random.nextInt(150));
-            knowsNumber = !isProcessed || !run.happens(random, 0.1);
+                    run.misbehaves(random, 0.03)
+                            ? random.nextInt(8_000)
+                            : 20 + random.nextInt(150));
+            knowsNumber = !isProcessed || !run.misbehaves(random, 0.1);
             if (!knowsNumber) {
                 abandonPoll(consumer);
             }
@@ -133,7 +135,7 @@ final class SimPullClient {
         var checks = new AtomicInteger();
         try {
             consumer.poll(0, 1 << 20, null, () -> checks.getAndIncrement() > 0).close();
-        } catch (PullRefused e) {
+        } catch (PullRejectedException e) {
             // No client receives the response.
         }
     }

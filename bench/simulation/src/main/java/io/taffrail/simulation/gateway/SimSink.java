@@ -3,7 +3,7 @@ package io.taffrail.simulation.gateway;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.simulation.cluster.Violation;
 
 /**
@@ -26,7 +26,7 @@ abstract class SimSink implements RecordSink {
     public void reset(TopicPartition partition, long fromOffset, long toOffset) {}
 
     @Override
-    public void refused(Rejected rejected) {
+    public void rejected(Rejection rejected) {
         if (!rejected.reason().isUnknownTopic()) {
             throw new Violation("a stream ended: %s", rejected);
         }
@@ -41,7 +41,7 @@ abstract class SimSink implements RecordSink {
     public void idle() {}
 
     @Override
-    public boolean hasSignsOfLife() {
+    public boolean sendsHeartbeats() {
         return false;
     }
 }

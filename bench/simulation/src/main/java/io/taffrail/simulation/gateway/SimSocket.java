@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A socket or event stream: a bounded queue in the gateway, and one in the network from which the
  * client reads. A WebSocket has the gateway's {@link ReadWindow}, with messages as positions.
  */
-final class SimSocket extends SimSink implements GroupSubscription.Notices {
+final class SimSocket extends SimSink implements GroupSubscription.AssignmentListener {
     private static final int CAPACITY = 6;
     private static final long INACTIVITY_MS = 45_000;
 
@@ -44,7 +44,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
     private boolean isOpen = true;
     private long acceptedFrames;
     private long bufferedBytes;
-    private long heardNs;
+    private long lastActivityNs;
     private long pingedNs;
 
     /** Whether the gateway has ever had to count written records as read. */
@@ -84,7 +84,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
         this.delayNs = MemberSimulation.logUniform(random, 1, 200) * SimDeployment.MS;
         this.checker = new DeliveryChecker(run);
         this.window = new ReadWindow(new SimClock(run.cluster.scheduler));
-        this.heardNs = run.cluster.scheduler.nowNs();
+        this.lastActivityNs = run.cluster.scheduler.nowNs();
         if (run.mode != MemberSimulation.Mode.WITHOUT_GROUP) {
             window.joinGroup();
         }
@@ -102,7 +102,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
             resume();
         }
         long nowNs = run.cluster.scheduler.nowNs();
-        long inactiveMs = (nowNs - heardNs) / SimDeployment.MS;
+        long inactiveMs = (nowNs - lastActivityNs) / SimDeployment.MS;
         if (isOpen
                 && !isUnconfirmed
                 && kind == Kind.WEBSOCKET
@@ -147,7 +147,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
 
     private void pong(ReadWindow.Ping ping) {
         if (isOpen && window.pong(ping)) {
-            heardNs = run.cluster.scheduler.nowNs();
+            lastActivityNs = run.cluster.scheduler.nowNs();
             pingIfDue();
             resume();
         }
@@ -220,7 +220,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
                 return i;
             }
             checker.checkNotPurged(chunk.partition(), chunk.offset(i));
-            ledger.handed(this, chunk.partition().partition());
+            ledger.delivered(this, chunk.partition().partition());
             ResumeToken token = resume.resumeToken();
             Map<TopicPartition, Long> next = new HashMap<>(token.nextOffsets());
             next.put(chunk.partition(), chunk.offset(i) + 1);

@@ -1,12 +1,12 @@
 package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Encoding;
@@ -87,7 +87,7 @@ final class SimStreamClient {
 
     private SubscribeOptions options(StartPosition from) {
         return new SubscribeOptions(
-                new ReadRight(CallerAccess.unlimited(), List.of(MemberSimulation.TOPIC), null),
+                new ReadPermission(CallerAccess.unlimited(), List.of(MemberSimulation.TOPIC), null),
                 List.of(),
                 from,
                 new Encoding(DataFormat.AUTO, DataFormat.LONG, Framing.LINE),
@@ -140,8 +140,9 @@ final class SimStreamClient {
                             services.subscriptions()
                                     .open(options, new Credit(credit, Credit.UNLIMITED))
                                     .accept(found -> stream(options, found), _ -> isEnded = true);
-                        } else if (services.subscriptions().partitions(options.right(), List.of())
-                                instanceof Answer.Given<?>) {
+                        } else if (services.subscriptions()
+                                        .partitions(options.permission(), List.of())
+                                instanceof CallResult.Success<?>) {
                             join(options);
                         } else {
                             isEnded = true;
@@ -175,10 +176,10 @@ final class SimStreamClient {
         }
 
         void follow(SubscriptionRunner runner, Runnable end, CompletableFuture<Void> ended) {
-            connection.onRoom(runner::goOn);
+            connection.onRoom(runner::onReceiverReady);
             stop = end;
             if (credit != Credit.UNLIMITED) {
-                grant = () -> runner.tell(subscription -> subscription.credit().add(1, 0));
+                grant = () -> runner.submit(subscription -> subscription.credit().add(1, 0));
             }
             if (isEnded) {
                 end.run();
@@ -212,7 +213,7 @@ final class SimStreamClient {
                 disconnect();
                 return;
             }
-            boolean isBusy = !run.isCalm() && run.cluster.scheduler.nowNs() < busyUntilNs;
+            boolean isBusy = !run.haveFaultsEnded() && run.cluster.scheduler.nowNs() < busyUntilNs;
             Message message = isWaiting || isBusy ? null : connection.read();
             if (message != null) {
                 cursor = message.position();
@@ -229,7 +230,7 @@ final class SimStreamClient {
         }
 
         boolean misbehaves(double probability) {
-            return run.happens(random, run.isLong ? probability / 50 : probability);
+            return run.misbehaves(random, run.isLong ? probability / 50 : probability);
         }
 
         /** The gateway detects the disconnect late, and keeps writing until then. */
@@ -242,7 +243,7 @@ final class SimStreamClient {
                         bystander.disconnect();
                         stop.run();
                     });
-            connectAfter(random.nextInt(run.happens(random, 0.4) ? 5_000 : 500));
+            connectAfter(random.nextInt(run.misbehaves(random, 0.4) ? 5_000 : 500));
         }
 
         void process(Message.Received record) {
@@ -262,18 +263,18 @@ final class SimStreamClient {
                     processed.computeIfAbsent(record.partition(), _ -> new ArrayList<>());
             offsets.add(record.offset());
             long earlier = offsets.get(random.nextInt(offsets.size()));
-            if (!run.happens(random, 0.3)) {
+            if (!run.misbehaves(random, 0.3)) {
                 gateway.process.run(
                         () -> joined.acknowledge(Map.of(record.partition(), record.offset())));
             }
-            if (run.happens(random, 0.2)) {
+            if (run.misbehaves(random, 0.2)) {
                 gateway.process.run(() -> joined.acknowledge(Map.of(record.partition(), earlier)));
             }
-            if (run.seeks && run.happens(random, 0.02)) {
+            if (run.seeks && run.misbehaves(random, 0.02)) {
                 gateway.process.run(() -> joined.seek(Map.of(record.partition(), earlier)));
             }
             // Skipped acknowledgements are sent once the faults have ended.
-            run.whenCalm(() ->
+            run.whenFaultsEnded(() ->
                     gateway.process.run(
                             () -> joined.acknowledge(Map.of(record.partition(), record.offset()))));
         }
@@ -292,7 +293,7 @@ final class SimStreamClient {
                                     .records(),
                             Map.of(MemberSimulation.GROUP, next));
             isWaiting = true;
-            if (run.happens(random, 0.1)) {
+            if (run.misbehaves(random, 0.1)) {
                 // Long enough for the client to disconnect and the partition to get its next owner.
                 long delayNs = (2_000 + random.nextInt(4_000)) * MS;
                 if (random.nextBoolean()) {

@@ -3,14 +3,14 @@ package io.taffrail.simulation.gateway;
 import static io.taffrail.simulation.gateway.TableHistory.ABSENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.table.ConditionalWrite;
 import io.taffrail.gateway.table.KeyLookup;
 import io.taffrail.gateway.table.TableKey;
 import io.taffrail.gateway.table.TableRecord;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import io.taffrail.simulation.cluster.SimScheduler;
@@ -107,11 +107,11 @@ final class SimTableClient {
         }
     }
 
-    private CompletableFuture<Answer<KeyLookup>> find(SimGateway gateway, String key) {
+    private CompletableFuture<CallResult<KeyLookup>> find(SimGateway gateway, String key) {
         return gateway.tables.reader.find(partitions, keyOf(key), Map.of());
     }
 
-    private CompletableFuture<Answer<Place>> write(SimGateway gateway, Operation operation) {
+    private CompletableFuture<CallResult<Place>> write(SimGateway gateway, Operation operation) {
         return find(gateway, operation.key)
                 .thenCompose(lookup ->
                         lookup.thenRequest(
@@ -120,7 +120,7 @@ final class SimTableClient {
                         response -> response.map(at -> new Place(at.partition(0), at.offset(0))));
     }
 
-    private CompletableFuture<Answer<ConditionalWrite.Outcome>> writeIf(
+    private CompletableFuture<CallResult<ConditionalWrite.Outcome>> writeIf(
             SimGateway gateway, Operation operation) {
         SimTables tables = gateway.tables;
         var request =
@@ -131,7 +131,7 @@ final class SimTableClient {
                     }
 
                     @Override
-                    public CompletableFuture<Answer<AppendOutcome>> append(
+                    public CompletableFuture<CallResult<AppendOutcome>> append(
                             @Nullable TableRecord latest, AppendCondition condition) {
                         return tables.send(TOPIC, record(operation, latest), condition);
                     }
@@ -185,9 +185,9 @@ final class SimTableClient {
     }
 
     private <T> void request(
-            Function<SimGateway, CompletableFuture<Answer<T>>> handler, Consumer<T> onSuccess) {
+            Function<SimGateway, CompletableFuture<CallResult<T>>> handler, Consumer<T> onSuccess) {
         SimGateway gateway = anyGateway.get();
-        calls.<T>ask(
+        calls.<T>call(
                         gateway.id,
                         gateway.process,
                         RESPONSE_MS,
@@ -197,7 +197,7 @@ final class SimTableClient {
                                         .exceptionally(this::fail))
                 .thenAccept(response -> {
                     response.accept(onSuccess, SimTableClient::requireTransient);
-                    isDone = isStopped && response instanceof Answer.Given;
+                    isDone = isStopped && response instanceof CallResult.Success;
                     if (!isDone) {
                         later();
                     }
@@ -205,7 +205,7 @@ final class SimTableClient {
                 .exceptionally(this::fail);
     }
 
-    private static void requireTransient(Rejected why) {
+    private static void requireTransient(Rejection why) {
         if (!why.reason().isRetriable()) {
             throw new Violation("a valid request was rejected: %s", why);
         }

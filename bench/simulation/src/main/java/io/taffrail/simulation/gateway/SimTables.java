@@ -3,7 +3,7 @@ package io.taffrail.simulation.gateway;
 import io.taffrail.broker.api.AppendIfHandler;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.ConditionalProducer;
@@ -11,7 +11,7 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.ProducerLimits;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.gateway.table.OpenTransactions;
+import io.taffrail.gateway.table.OpenTransactionWaiter;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -39,7 +39,7 @@ final class SimTables implements Scheduler, ConditionalWriter {
     private static final int HEAP_BYTES = 500;
 
     final TableReader reader;
-    final OpenTransactions transactions;
+    final OpenTransactionWaiter transactions;
 
     private final SimGateway gateway;
     private final SimCalls calls;
@@ -57,7 +57,7 @@ final class SimTables implements Scheduler, ConditionalWriter {
                         gateway, gateway.client, _ -> true, KnownSchemas.NONE, space, clock, this);
         var limits = new ProducerLimits(BYTES_MAX, FOLLOWERS_WAIT_MS, deliveryMs);
         reader = new TableReader(tables, gateway.client, KnownSchemas.NONE, this);
-        transactions = new OpenTransactions(gateway.client, this);
+        transactions = new OpenTransactionWaiter(gateway.client, this);
         producer = new ConditionalProducer(this, gateway, gateway, limits, clock, this);
     }
 
@@ -66,7 +66,7 @@ final class SimTables implements Scheduler, ConditionalWriter {
                 MemorySegment.ofArray(new long[(int) bytes / Long.BYTES]), () -> {});
     }
 
-    CompletableFuture<Answer<AppendOutcome>> send(
+    CompletableFuture<CallResult<AppendOutcome>> send(
             String name, NewRecord record, AppendCondition condition) {
         var plain = new RecordForm(null, null, true);
         return gateway.topic(name)
@@ -81,7 +81,7 @@ final class SimTables implements Scheduler, ConditionalWriter {
     }
 
     @Override
-    public CompletableFuture<Answer<AppendOutcome>> appendIf(
+    public CompletableFuture<CallResult<AppendOutcome>> appendIf(
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs) {
         byte[] bytes = new byte[batch.remaining()];
         batch.get(batch.position(), bytes);
@@ -101,11 +101,11 @@ final class SimTables implements Scheduler, ConditionalWriter {
                                 response -> respond.accept(outcome(response))));
     }
 
-    private static Answer<AppendOutcome> outcome(AppendIfResponse response) {
+    private static CallResult<AppendOutcome> outcome(AppendIfResponse response) {
         ErrorCode error = ErrorTable.rejection(response.errorCode());
         return error == null
-                ? Answer.of(response.outcome())
-                : Answer.refused(error, String.valueOf(response.message()));
+                ? CallResult.of(response.outcome())
+                : CallResult.failure(error, String.valueOf(response.message()));
     }
 
     @Override

@@ -2,15 +2,15 @@ package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.Places;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.simulation.cluster.SimClock;
 import io.taffrail.simulation.cluster.Violation;
@@ -101,7 +101,7 @@ final class SimWriter {
                                         why -> onFailed(write, records, why))));
     }
 
-    private CompletableFuture<Answer<Places>> submit(
+    private CompletableFuture<CallResult<RecordPositions>> submit(
             SimGateway gateway, Write write, List<NewRecord> records) {
         var content = AtomicWrite.of(GatewaySimulation.TOPIC, records);
         return switch (kind) {
@@ -117,8 +117,8 @@ final class SimWriter {
         };
     }
 
-    private void onStored(Write write, List<NewRecord> records, Places places) {
-        Places first = write.acknowledged;
+    private void onStored(Write write, List<NewRecord> records, RecordPositions places) {
+        RecordPositions first = write.acknowledged;
         if (first != null && !Arrays.equals(first.toBytes(), places.toBytes())) {
             throw new Violation("the retry of %s got other offsets", write.values);
         }
@@ -131,7 +131,7 @@ final class SimWriter {
         }
     }
 
-    private void onFailed(Write write, List<NewRecord> records, Rejected why) {
+    private void onFailed(Write write, List<NewRecord> records, Rejection why) {
         if (kind != Kind.INVALID && why.reason() == ErrorCode.INVALID_TIMESTAMP) {
             throw new Violation("the valid write %s failed: %s", write.values, why);
         }
@@ -145,12 +145,12 @@ final class SimWriter {
     /** The read is sometimes much later, when the leader may have restarted or changed. */
     private void readBack(long value, int partition, long offset) {
         var at = new TopicPartition(GatewaySimulation.TOPIC, partition);
-        Function<SimGateway, CompletableFuture<Answer<Read>>> read =
+        Function<SimGateway, CompletableFuture<CallResult<Read>>> read =
                 gateway ->
                         new ReadCursor(gateway.client, at, offset)
                                 .confirmingEnd()
                                 .read(1, 0)
-                                .thenApply(Answer::of);
+                                .thenApply(CallResult::of);
         Consumer<Read> check =
                 outcome -> {
                     if (!(outcome instanceof Read.Records
@@ -171,10 +171,10 @@ final class SimWriter {
                                         .thenAccept(response -> response.accept(check, _ -> {})));
     }
 
-    private <T> CompletableFuture<Answer<T>> request(
-            Function<SimGateway, CompletableFuture<Answer<T>>> handler) {
+    private <T> CompletableFuture<CallResult<T>> request(
+            Function<SimGateway, CompletableFuture<CallResult<T>>> handler) {
         SimGateway gateway = anyGateway.get();
-        return calls.ask(
+        return calls.call(
                 gateway.id,
                 gateway.process,
                 RESPONSE_MS,

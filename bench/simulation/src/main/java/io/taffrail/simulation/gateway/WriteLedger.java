@@ -1,6 +1,6 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.simulation.cluster.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class WriteLedger {
     static final class Write {
         final Kind kind;
         final List<Long> values;
-        @Nullable Places acknowledged;
+        @Nullable RecordPositions acknowledged;
 
         Write(Kind kind, List<Long> values) {
             this.kind = kind;
@@ -70,9 +70,9 @@ final class WriteLedger {
             throw new Violation(
                     "%d records of the %s write %s are stored", stored, write.kind, write.values);
         }
-        Places told = write.acknowledged;
-        for (int i = 0; told != null && i < write.values.size(); i++) {
-            var place = new Place(told.partition(i), told.offset(i));
+        RecordPositions acknowledged = write.acknowledged;
+        for (int i = 0; acknowledged != null && i < write.values.size(); i++) {
+            var place = new Place(acknowledged.partition(i), acknowledged.offset(i));
             long value = write.values.get(i);
             if (!place.equals(byValue.get(value))) {
                 throw new Violation(

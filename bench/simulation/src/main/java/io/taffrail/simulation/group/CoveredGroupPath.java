@@ -9,7 +9,7 @@ public enum CoveredGroupPath {
     /** A member was removed from the group and lost its partitions. */
     LOST,
     /** A commit was rejected because its member was stale. */
-    COMMIT_REFUSED,
+    COMMIT_REJECTED,
     MOVED,
     LEADER_CHANGED,
     GATEWAY_CRASHED,

@@ -55,7 +55,7 @@ final class GenerationChecker {
         if (before == null && number > 0) {
             marks.accept(CoveredGroupPath.DOWNGRADED);
         }
-        rise(now.generation());
+        advance(now.generation());
         Map<String, Set<TopicPartition>> assigned = assigned(now);
         Map<TopicPartition, String> readers = new HashMap<>();
         assigned.forEach((memberId, partitions) ->
@@ -85,14 +85,14 @@ final class GenerationChecker {
 
     private void onEpoch(GroupEpoch.@Nullable Value now) {
         if (now != null) {
-            rise(now.epoch());
+            advance(now.epoch());
         } else if (!hasLostMembers) {
             number = 0;
         }
         hasLostMembers = false;
     }
 
-    private void rise(int to) {
+    private void advance(int to) {
         if (to < number) {
             throw new Violation("the group goes from %d back to %d", number, to);
         }

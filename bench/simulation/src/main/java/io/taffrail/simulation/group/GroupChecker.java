@@ -59,7 +59,7 @@ final class GroupChecker {
     }
 
     /** Records that the controller assigned the coordinator partition to the gateway. */
-    void onGiven(int gateway, int epoch) {
+    void onOwnerAssigned(int gateway, int epoch) {
         ownerOfEpoch.put(epoch, gateway);
     }
 
@@ -119,7 +119,7 @@ final class GroupChecker {
     /**
      * The current position in the partition's commit history, which marks when a request is sent.
      */
-    int moment(int partition) {
+    int historyPosition(int partition) {
         return offsets(partition).size();
     }
 
@@ -135,13 +135,13 @@ final class GroupChecker {
     }
 
     /** Checks a fetched offset that was requested at the given position in the history. */
-    void onFetched(int partition, @Nullable Long offset, int askedAt) {
+    void onFetched(int partition, @Nullable Long offset, int requestedAt) {
         List<Long> offsets = offsets(partition);
-        long told = offset == null ? NOTHING : offset;
-        if (!offsets.subList(askedAt - 1, offsets.size()).contains(told)) {
+        long fetched = offset == null ? NOTHING : offset;
+        if (!offsets.subList(requestedAt - 1, offsets.size()).contains(fetched)) {
             throw new Violation(
                     "partition %d was told to be at %d, and was at %s since the question",
-                    partition, told, offsets.subList(askedAt - 1, offsets.size()));
+                    partition, fetched, offsets.subList(requestedAt - 1, offsets.size()));
         }
         mark(CoveredGroupPath.FETCHED);
     }

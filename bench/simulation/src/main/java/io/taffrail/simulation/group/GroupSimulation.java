@@ -3,8 +3,8 @@ package io.taffrail.simulation.group;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.simulation.cluster.SimNetwork;
@@ -38,14 +38,14 @@ public final class GroupSimulation {
     private final SimNetwork network;
     private final GroupChecker checker = new GroupChecker();
     private final SimOwnership ownership;
-    private final SimShardLog log;
-    private final List<SimGateway> gateways = new ArrayList<>();
+    private final SimCoordinatorLog log;
+    private final List<SimGroupGateway> gateways = new ArrayList<>();
     private final List<SimConsumer> members = new ArrayList<>();
     private final int partitions;
     private final SimAssignor assignor;
     private int classicPercent;
-    private final List<GatewayLife> lives = new ArrayList<>();
-    private final Set<GatewayLife> fenced = new HashSet<>();
+    private final List<GatewayIncarnation> incarnations = new ArrayList<>();
+    private final Set<GatewayIncarnation> fenced = new HashSet<>();
     private long nextProducerId;
     private int nextAddress = 1;
     private int owner;
@@ -60,22 +60,23 @@ public final class GroupSimulation {
         network = new SimNetwork(scheduler, new Random(random.nextLong()));
         network.delay((1 + random.nextInt(20)) * MS);
         ownership = new SimOwnership(scheduler, new Random(random.nextLong()), partitions);
-        log = new SimShardLog(scheduler, network, new Random(random.nextLong()), checker);
-        ownership.follow(image -> log.learn(SimOwnership.shard(image).leaderEpoch()));
+        log = new SimCoordinatorLog(scheduler, network, new Random(random.nextLong()), checker);
+        ownership.follow(
+                image -> log.advanceEpoch(SimOwnership.coordinatorPartition(image).leaderEpoch()));
         for (int i = 0; i < GATEWAYS; i++) {
             var gateway =
-                    new SimGateway(
+                    new SimGroupGateway(
                             FIRST_GATEWAY + i,
                             scheduler,
                             log,
                             () -> nextProducerId++,
                             new Random(random.nextLong()));
             gateways.add(gateway);
-            ownership.follow(gateway::learn);
-            lives.add(ownership.register(gateway.id()));
-            gateway.registered(lives.getLast());
+            ownership.follow(gateway::onMetadata);
+            incarnations.add(ownership.register(gateway.id()));
+            gateway.registered(incarnations.getLast());
         }
-        give(FIRST_GATEWAY);
+        assignOwner(FIRST_GATEWAY);
         var observer =
                 new SimObserver(
                         nextAddress++,
@@ -85,7 +86,7 @@ public final class GroupSimulation {
                         partitions,
                         new Random(random.nextLong()),
                         checker);
-        ownership.follow(observer::learn);
+        ownership.follow(observer::onMetadata);
         observer.start();
     }
 
@@ -95,14 +96,14 @@ public final class GroupSimulation {
             addMember();
         }
         long endNs = scheduler.nowNs() + (3_000 + random.nextInt(20_000)) * MS;
-        network.lose(random.nextInt(3) == 0 ? 0.02 : 0);
-        strikeOn(endNs, 100 + random.nextInt(3_000));
+        network.lossProbability(random.nextInt(3) == 0 ? 0.02 : 0);
+        injectFaultsUntil(endNs, 100 + random.nextInt(3_000));
         while (scheduler.nowNs() < endNs) {
             step();
         }
         heal();
         long untilNs = scheduler.nowNs() + HEAL_MS_MAX * MS;
-        for (int i = 0; i % 50 != 0 || !isAtRest(); i++) {
+        for (int i = 0; i % 50 != 0 || !hasConverged(); i++) {
             if (scheduler.nowNs() > untilNs) {
                 throw new Violation(
                         "after %d ms of peace there is no balance: %s, %s",
@@ -125,28 +126,28 @@ public final class GroupSimulation {
         checker.check();
     }
 
-    private void strikeOn(long untilNs, int everyMs) {
+    private void injectFaultsUntil(long untilNs, int everyMs) {
         scheduler.after(
                 1 + random.nextLong(2 * everyMs * MS),
                 () -> {
                     if (scheduler.nowNs() < untilNs) {
-                        strike();
-                        strikeOn(untilNs, everyMs);
+                        injectFault();
+                        injectFaultsUntil(untilNs, everyMs);
                     }
                 });
     }
 
-    private void strike() {
+    private void injectFault() {
         switch (random.nextInt(12)) {
-            case 0, 1 -> give(FIRST_GATEWAY + random.nextInt(GATEWAYS));
-            case 2 -> give(owner);
+            case 0, 1 -> assignOwner(FIRST_GATEWAY + random.nextInt(GATEWAYS));
+            case 2 -> assignOwner(owner);
             case 3 -> crash(gateway(random.nextInt(GATEWAYS)));
             case 4 -> pause(gateway(random.nextInt(GATEWAYS)));
-            case 5 -> ownership.slowness(1 + random.nextInt(2_000));
+            case 5 -> ownership.delay(1 + random.nextInt(2_000));
             case 6 -> addMember();
             case 7 -> leave();
             case 8 -> kill();
-            case 9 -> fence(lives.get(random.nextInt(GATEWAYS)));
+            case 9 -> fence(incarnations.get(random.nextInt(GATEWAYS)));
             case 10 -> isolate(gateway(owner - FIRST_GATEWAY));
             default -> pauseMember();
         }
@@ -156,7 +157,7 @@ public final class GroupSimulation {
      * Isolates the owner from the controllers and replaces it, while clients keep their
      * connections.
      */
-    private void isolate(SimGateway gateway) {
+    private void isolate(SimGroupGateway gateway) {
         if (gateway.isIsolated()) {
             return;
         }
@@ -168,7 +169,7 @@ public final class GroupSimulation {
         }
         scheduler.after(
                 random.nextLong(300 * MS),
-                () -> give(FIRST_GATEWAY + (gateway.id() - FIRST_GATEWAY + 1) % GATEWAYS));
+                () -> assignOwner(FIRST_GATEWAY + (gateway.id() - FIRST_GATEWAY + 1) % GATEWAYS));
         long endNs = scheduler.nowNs() + ISOLATION_MS * MS;
         var process = gateway.process();
         // The first request triggers an epoch check. The second is sent after that check has timed
@@ -177,15 +178,15 @@ public final class GroupSimulation {
                 4_000 * MS,
                 () ->
                         checker.watch(
-                                gateway.ask(new ListGroups())
+                                gateway.submit(new ListGroups())
                                         .thenRun(() ->
                                                 process.after(
                                                         3_500 * MS,
                                                         () -> requireRedirect(gateway, endNs)))));
     }
 
-    private void readOffset(SimGateway gateway) {
-        int moment = checker.moment(0);
+    private void readOffset(SimGroupGateway gateway) {
+        int moment = checker.historyPosition(0);
         var request =
                 new Fetch(
                         SimMember.GROUP,
@@ -193,9 +194,9 @@ public final class GroupSimulation {
                         -1,
                         List.of(new TopicPartition(SimOwnership.ORDERS, 0)));
         checker.watch(
-                gateway.ask(request)
+                gateway.submit(request)
                         .thenAccept(response -> {
-                            if (response instanceof Answer.Given<List<Found>>(var found)) {
+                            if (response instanceof CallResult.Success<List<Found>>(var found)) {
                                 var offset = found.getFirst().offset();
                                 checker.onFetched(
                                         0, offset == null ? null : offset.offset(), moment);
@@ -203,9 +204,9 @@ public final class GroupSimulation {
                         }));
     }
 
-    private void requireRedirect(SimGateway gateway, long endNs) {
+    private void requireRedirect(SimGroupGateway gateway, long endNs) {
         checker.watch(
-                gateway.ask(new ListGroups())
+                gateway.submit(new ListGroups())
                         .thenAccept(response -> {
                             boolean keepsClient =
                                     response.fold(
@@ -222,30 +223,30 @@ public final class GroupSimulation {
                         }));
     }
 
-    private SimGateway gateway(int index) {
+    private SimGroupGateway gateway(int index) {
         return gateways.get(index);
     }
 
-    private void give(int gateway) {
+    private void assignOwner(int gateway) {
         checker.mark(gateway == owner ? CoveredGroupPath.LEADER_CHANGED : CoveredGroupPath.MOVED);
         owner = gateway;
-        checker.onGiven(gateway, ownership.give(gateway));
+        checker.onOwnerAssigned(gateway, ownership.assign(gateway));
     }
 
-    private void crash(SimGateway gateway) {
+    private void crash(SimGroupGateway gateway) {
         checker.mark(CoveredGroupPath.GATEWAY_CRASHED);
         gateway.crash();
         restart(gateway.id() - FIRST_GATEWAY);
         if (gateway.id() == owner) {
-            give(FIRST_GATEWAY + random.nextInt(GATEWAYS));
+            assignOwner(FIRST_GATEWAY + random.nextInt(GATEWAYS));
         }
     }
 
     /** Kills the gateway's streams and registers a new incarnation. */
     private void restart(int index) {
-        GatewayLife before = lives.get(index);
-        for (SimConsumer member : living()) {
-            if (member.livesOn(before)) {
+        GatewayIncarnation before = incarnations.get(index);
+        for (SimConsumer member : liveMembers()) {
+            if (member.runsOn(before)) {
                 checker.mark(CoveredGroupPath.STREAMS_CRASHED);
                 member.process().kill();
             }
@@ -254,50 +255,50 @@ public final class GroupSimulation {
             ownership.fence(before);
         }
         fenced.remove(before);
-        lives.set(index, ownership.register(before.nodeId()));
-        gateways.get(index).registered(lives.get(index));
+        incarnations.set(index, ownership.register(before.nodeId()));
+        gateways.get(index).registered(incarnations.get(index));
     }
 
     /** Fences a running gateway for a while, as if its heartbeats were lost. */
-    private void fence(GatewayLife life) {
-        if (fenced.add(life)) {
+    private void fence(GatewayIncarnation incarnation) {
+        if (fenced.add(incarnation)) {
             checker.mark(CoveredGroupPath.GATEWAY_FENCED);
-            ownership.fence(life);
-            scheduler.after(random.nextLong(5_000 * MS), () -> unfence(life));
+            ownership.fence(incarnation);
+            scheduler.after(random.nextLong(5_000 * MS), () -> unfence(incarnation));
         }
     }
 
-    private void unfence(GatewayLife life) {
-        if (fenced.remove(life)) {
-            ownership.unfence(life);
+    private void unfence(GatewayIncarnation incarnation) {
+        if (fenced.remove(incarnation)) {
+            ownership.unfence(incarnation);
         }
     }
 
-    private void pause(SimGateway gateway) {
+    private void pause(SimGroupGateway gateway) {
         checker.mark(CoveredGroupPath.GATEWAY_PAUSED);
         var process = gateway.process();
         long pauseNs = 1 + random.nextLong(5_000 * MS);
         process.pause();
         scheduler.after(pauseNs, process::resume);
         if (gateway.id() == owner && random.nextBoolean()) {
-            give(FIRST_GATEWAY + random.nextInt(GATEWAYS));
+            assignOwner(FIRST_GATEWAY + random.nextInt(GATEWAYS));
             if (random.nextBoolean()) {
                 // The gateway resumes as the owner again, with earlier requests still in its
                 // sockets.
-                scheduler.after(random.nextLong(pauseNs), () -> give(gateway.id()));
+                scheduler.after(random.nextLong(pauseNs), () -> assignOwner(gateway.id()));
             }
         }
     }
 
     private void addMember() {
-        if (living().size() < MEMBERS_MAX) {
+        if (liveMembers().size() < MEMBERS_MAX) {
             if (random.nextInt(3) == 0) {
                 // New clients use a different protocol, as in a rolling migration.
                 classicPercent = random.nextInt(101);
             }
             SimConsumer member = newMember(random.nextInt(100) < classicPercent);
             members.add(member);
-            ownership.follow(member::learn);
+            ownership.follow(member::onMetadata);
             member.start();
         }
     }
@@ -310,7 +311,7 @@ public final class GroupSimulation {
                         address, assignor, scheduler, network, this::find, itsRandom, checker)
                 : new SimMember(
                         address,
-                        random.nextBoolean() ? lives.get(random.nextInt(GATEWAYS)) : null,
+                        random.nextBoolean() ? incarnations.get(random.nextInt(GATEWAYS)) : null,
                         scheduler,
                         network,
                         this::find,
@@ -318,13 +319,13 @@ public final class GroupSimulation {
                         checker);
     }
 
-    private @Nullable SimGateway find(int id) {
+    private @Nullable SimGroupGateway find(int id) {
         int index = id - FIRST_GATEWAY;
         return index < 0 || index >= GATEWAYS ? null : gateways.get(index);
     }
 
     private @Nullable SimConsumer anyMember() {
-        List<SimConsumer> living = living();
+        List<SimConsumer> living = liveMembers();
         return living.size() < 2 ? null : living.get(random.nextInt(living.size()));
     }
 
@@ -354,29 +355,29 @@ public final class GroupSimulation {
         }
     }
 
-    private List<SimConsumer> living() {
+    private List<SimConsumer> liveMembers() {
         return members.stream().filter(member -> member.process().isAlive()).toList();
     }
 
     private void heal() {
         network.heal();
-        ownership.slowness(20);
+        ownership.delay(20);
         List.copyOf(fenced).forEach(this::unfence);
         gateways.forEach(gateway -> gateway.process().resume());
-        living().forEach(member -> member.process().resume());
-        if (living().isEmpty()) {
+        liveMembers().forEach(member -> member.process().resume());
+        if (liveMembers().isEmpty()) {
             // All members were streams of gateways that crashed.
             addMember();
         }
     }
 
     /** Whether every partition has one owner, and the running members have equal shares. */
-    private boolean isAtRest() {
+    private boolean hasConverged() {
         Set<TopicPartition> all = new HashSet<>();
         int count = 0;
         int least = partitions;
         int most = 0;
-        for (SimConsumer member : living()) {
+        for (SimConsumer member : liveMembers()) {
             all.addAll(member.owned());
             count += member.owned().size();
             least = Math.min(least, member.owned().size());

@@ -1,7 +1,7 @@
 package io.taffrail.simulation.group;
 
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Participant;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Participant;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;

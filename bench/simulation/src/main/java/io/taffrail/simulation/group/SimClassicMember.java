@@ -1,20 +1,20 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatAnswer;
+import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.ComeAgain;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.MemberIdRequired;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
-import io.taffrail.gateway.coordinator.group.classic.SyncAnswer;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.coordinator.group.classic.SyncResult;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimNetwork;
 import io.taffrail.simulation.cluster.SimProcess;
@@ -41,21 +41,21 @@ final class SimClassicMember implements SimConsumer {
     private final SimAssignor assignor;
     private final SimProcess process;
     private final SimGroupCalls calls;
-    private final SimReading reading;
+    private final SimConsumption reading;
     private final GroupChecker checker;
     private MetadataImage image = MetadataImage.EMPTY;
     private String memberId = "";
     private int generation = NONE;
     // Incremented for each join attempt. Responses to earlier attempts are ignored.
     private int round;
-    private boolean isIn;
+    private boolean isJoined;
 
     SimClassicMember(
             int address,
             SimAssignor assignor,
             SimScheduler scheduler,
             SimNetwork network,
-            Function<Integer, @Nullable SimGateway> gateways,
+            Function<Integer, @Nullable SimGroupGateway> gateways,
             Random random,
             GroupChecker checker) {
         this.address = address;
@@ -66,19 +66,20 @@ final class SimClassicMember implements SimConsumer {
                         address, "member", process, scheduler, network, () -> image, gateways);
         this.checker = checker;
         this.reading =
-                new SimReading(calls, process, random, checker, () -> memberId, () -> generation);
+                new SimConsumption(
+                        calls, process, random, checker, () -> memberId, () -> generation);
     }
 
     @Override
-    public void learn(MetadataImage news) {
-        process.run(() -> image = news);
+    public void onMetadata(MetadataImage next) {
+        process.run(() -> image = next);
     }
 
     @Override
     public void start() {
         reading.start();
         process.after(MS, this::rejoin);
-        process.after(1_000 * MS, this::beatOn);
+        process.after(1_000 * MS, this::heartbeatPeriodically);
     }
 
     @Override
@@ -93,51 +94,51 @@ final class SimClassicMember implements SimConsumer {
 
     @Override
     public void leave() {
-        isIn = false;
+        isJoined = false;
         round++;
-        reading.letGo(reading.owned())
+        reading.revoke(reading.owned())
                 .thenRun(() ->
-                        calls.ask(
+                        calls.send(
                                         new Leave(
                                                 SimMember.GROUP,
                                                 List.of(new LeavingMember(memberId, null, null))))
                                 .thenRun(process::kill));
     }
 
-    private void beatOn() {
-        if (isIn) {
-            int asked = round;
+    private void heartbeatPeriodically() {
+        if (isJoined) {
+            int requestRound = round;
             checker.watch(
-                    calls.ask(new Heartbeat(SimMember.GROUP, memberId, null, generation))
-                            .thenAccept(answer -> {
-                                if (asked == round
-                                        && answer
+                    calls.send(new Heartbeat(SimMember.GROUP, memberId, null, generation))
+                            .thenAccept(response -> {
+                                if (requestRound == round
+                                        && response
                                                 instanceof
-                                                Answer.Refused<ClassicHeartbeatAnswer> no) {
-                                    onRefused(no.rejected());
+                                                CallResult.Failure<ClassicHeartbeatResult> no) {
+                                    onRejected(no.rejected());
                                 }
                             }));
         }
-        process.after(1_000 * MS, this::beatOn);
+        process.after(1_000 * MS, this::heartbeatPeriodically);
     }
 
-    private void onRefused(Rejected why) {
+    private void onRejected(Rejection why) {
         switch (why.reason()) {
             case REBALANCE_IN_PROGRESS -> rejoin();
-            case ILLEGAL_GENERATION -> begin(memberId);
-            case UNKNOWN_MEMBER_ID -> begin("");
+            case ILLEGAL_GENERATION -> resetAndJoin(memberId);
+            case UNKNOWN_MEMBER_ID -> resetAndJoin("");
             case COORDINATOR_LOAD_IN_PROGRESS,
                     COORDINATOR_NOT_AVAILABLE,
                     NOT_COORDINATOR,
                     NETWORK_EXCEPTION,
                     REQUEST_TIMED_OUT,
                     UNKNOWN_SERVER_ERROR -> {
-                if (!isIn) {
-                    int asked = ++round;
+                if (!isJoined) {
+                    int requestRound = ++round;
                     process.after(
                             100 * MS,
                             () -> {
-                                if (asked == round) {
+                                if (requestRound == round) {
                                     join();
                                 }
                             });
@@ -148,8 +149,8 @@ final class SimClassicMember implements SimConsumer {
     }
 
     /** Rejoins from scratch, because another member may own its partitions. */
-    private void begin(String id) {
-        isIn = false;
+    private void resetAndJoin(String id) {
+        isJoined = false;
         round++;
         memberId = id;
         generation = NONE;
@@ -158,22 +159,22 @@ final class SimClassicMember implements SimConsumer {
     }
 
     private void rejoin() {
-        isIn = false;
-        int asked = ++round;
+        isJoined = false;
+        int requestRound = ++round;
         CompletableFuture<?> ready =
                 assignor == SimAssignor.EAGER
-                        ? reading.letGo(reading.owned())
+                        ? reading.revoke(reading.owned())
                         : CompletableFuture.completedFuture(null);
         checker.watch(
                 ready.thenRun(() -> {
-                    if (asked == round) {
+                    if (requestRound == round) {
                         join();
                     }
                 }));
     }
 
     private void join() {
-        int asked = round;
+        int requestRound = round;
         var join =
                 new Join(
                         SimMember.GROUP,
@@ -191,21 +192,21 @@ final class SimClassicMember implements SimConsumer {
                         true,
                         true);
         checker.watch(
-                calls.ask(join, REBALANCE_MS + 3_000)
-                        .thenAccept(answer -> {
-                            if (asked == round) {
-                                onJoinAnswer(answer);
+                calls.send(join, REBALANCE_MS + 3_000)
+                        .thenAccept(response -> {
+                            if (requestRound == round) {
+                                onJoinResponse(response);
                             }
                         }));
     }
 
-    private void onJoinAnswer(Answer<JoinAnswer> answer) {
-        switch (answer) {
-            case Answer.Refused<JoinAnswer> refused -> onRefused(refused.rejected());
-            case Answer.Given<JoinAnswer> given -> {
+    private void onJoinResponse(CallResult<JoinResult> response) {
+        switch (response) {
+            case CallResult.Failure<JoinResult> rejected -> onRejected(rejected.rejected());
+            case CallResult.Success<JoinResult> given -> {
                 memberId = given.value().memberId();
                 switch (given.value()) {
-                    case ComeAgain _ -> join();
+                    case MemberIdRequired _ -> join();
                     case Joined joined -> sync(joined);
                 }
             }
@@ -213,7 +214,7 @@ final class SimClassicMember implements SimConsumer {
     }
 
     private void sync(Joined joined) {
-        int asked = round;
+        int requestRound = round;
         generation = joined.generation();
         checker.mark(CoveredGroupPath.JOINED_CLASSIC);
         Map<String, OpaqueBytes> assignments = assignor.assign(joined.members(), image);
@@ -227,37 +228,37 @@ final class SimClassicMember implements SimConsumer {
                         joined.protocolName(),
                         assignments);
         checker.watch(
-                calls.ask(sync, REBALANCE_MS + 3_000)
-                        .thenAccept(answer -> {
-                            if (asked == round) {
-                                onSyncAnswer(answer);
+                calls.send(sync, REBALANCE_MS + 3_000)
+                        .thenAccept(response -> {
+                            if (requestRound == round) {
+                                onSyncResponse(response);
                             }
                         }));
     }
 
-    private void onSyncAnswer(Answer<SyncAnswer> answer) {
-        switch (answer) {
-            case Answer.Refused<SyncAnswer> refused -> onRefused(refused.rejected());
-            case Answer.Given<SyncAnswer> given ->
+    private void onSyncResponse(CallResult<SyncResult> response) {
+        switch (response) {
+            case CallResult.Failure<SyncResult> rejected -> onRejected(rejected.rejected());
+            case CallResult.Success<SyncResult> given ->
                     onAssigned(SimAssignor.read(given.value().assignment()));
         }
     }
 
     private void onAssigned(Set<TopicPartition> assigned) {
-        isIn = true;
+        isJoined = true;
         Set<TopicPartition> surplus = new HashSet<>(reading.owned());
         surplus.removeAll(assigned);
         Set<TopicPartition> more = new HashSet<>(assigned);
         more.removeAll(reading.owned());
         if (!more.isEmpty()) {
-            reading.take(more);
+            reading.assign(more);
         }
         if (!surplus.isEmpty()) {
-            int asked = round;
+            int requestRound = round;
             checker.watch(
-                    reading.letGo(surplus)
+                    reading.revoke(surplus)
                             .thenRun(() -> {
-                                if (asked == round) {
+                                if (requestRound == round) {
                                     rejoin();
                                 }
                             }));

@@ -15,33 +15,33 @@ final class SimConnection {
 
     private final int from;
     private final SimProcess client;
-    private final SimGateway gateway;
-    private final SimProcess life;
+    private final SimGroupGateway gateway;
+    private final SimProcess server;
     private final SimNetwork network;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private long acceptedNs;
     private boolean isReady;
     private boolean isClosedByGateway;
-    private boolean isGivenUp;
+    private boolean isAbandoned;
 
     SimConnection(
             int from,
             SimProcess client,
-            SimGateway gateway,
+            SimGroupGateway gateway,
             SimNetwork network,
             SimScheduler scheduler) {
         this.from = from;
         this.client = client;
         this.gateway = gateway;
-        this.life = gateway.process();
+        this.server = gateway.process();
         this.network = network;
         network.send(
                 from,
                 gateway.id(),
-                life,
+                server,
                 () -> {
                     acceptedNs = scheduler.nowNs();
-                    answer(() -> {
+                    respond(() -> {
                         isReady = true;
                         waiting.forEach(this::deliver);
                         waiting.clear();
@@ -50,8 +50,8 @@ final class SimConnection {
     }
 
     /** Whether the client considers the connection open to that gateway. */
-    boolean isOpenTo(SimGateway wanted) {
-        return !isGivenUp && wanted == gateway && life == gateway.process();
+    boolean isOpenTo(SimGroupGateway wanted) {
+        return !isAbandoned && wanted == gateway && server == gateway.process();
     }
 
     long acceptedNs() {
@@ -71,7 +71,7 @@ final class SimConnection {
         network.send(
                 from,
                 gateway.id(),
-                life,
+                server,
                 () -> {
                     if (!isClosedByGateway) {
                         request.run();
@@ -80,8 +80,8 @@ final class SimConnection {
     }
 
     /** Sends a response, which runs in the client. */
-    void answer(Runnable answer) {
-        network.send(gateway.id(), from, client, answer);
+    void respond(Runnable response) {
+        network.send(gateway.id(), from, client, response);
     }
 
     /** The gateway stops reading requests. The client detects this from the response. */
@@ -93,8 +93,8 @@ final class SimConnection {
      * The client abandons the connection after a timeout, a close by the gateway or a change of
      * coordinator.
      */
-    void giveUp() {
-        isGivenUp = true;
+    void abandon() {
+        isAbandoned = true;
         waiting.clear();
     }
 }

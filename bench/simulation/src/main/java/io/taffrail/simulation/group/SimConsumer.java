@@ -1,6 +1,6 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimProcess;
@@ -9,14 +9,14 @@ import java.util.Set;
 /** A group member of either protocol. */
 interface SimConsumer {
 
-    void learn(MetadataImage news);
+    void onMetadata(MetadataImage next);
 
     void start();
 
     SimProcess process();
 
     /** Whether the member is a stream of that gateway incarnation, and ends with it. */
-    default boolean livesOn(GatewayLife life) {
+    default boolean runsOn(GatewayIncarnation incarnation) {
         return false;
     }
 

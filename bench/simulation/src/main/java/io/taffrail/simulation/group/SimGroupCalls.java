@@ -2,17 +2,17 @@ package io.taffrail.simulation.group;
 
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
+import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimNetwork;
 import io.taffrail.simulation.cluster.SimProcess;
@@ -41,7 +41,7 @@ final class SimGroupCalls implements GroupCalls {
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final Supplier<MetadataImage> image;
-    private final Function<Integer, @Nullable SimGateway> gateways;
+    private final Function<Integer, @Nullable SimGroupGateway> gateways;
     private @Nullable SimConnection last;
 
     SimGroupCalls(
@@ -51,7 +51,7 @@ final class SimGroupCalls implements GroupCalls {
             SimScheduler scheduler,
             SimNetwork network,
             Supplier<MetadataImage> image,
-            Function<Integer, @Nullable SimGateway> gateways) {
+            Function<Integer, @Nullable SimGroupGateway> gateways) {
         this.address = address;
         this.clientId = clientId;
         this.process = process;
@@ -62,7 +62,7 @@ final class SimGroupCalls implements GroupCalls {
     }
 
     @Override
-    public CompletableFuture<Answer<Beat>> heartbeat(Heartbeat heartbeat) {
+    public CompletableFuture<CallResult<HeartbeatResponse>> heartbeat(Heartbeat heartbeat) {
         boolean isFull = heartbeat.owned() != null;
         var request =
                 new io.taffrail.gateway.coordinator.group.consumer.Heartbeat(
@@ -79,11 +79,11 @@ final class SimGroupCalls implements GroupCalls {
                         clientId,
                         "/host",
                         true);
-        return ask(request).thenApply(answer -> answer.map(this::beat));
+        return send(request).thenApply(response -> response.map(this::beat));
     }
 
-    private Beat beat(HeartbeatAnswer answer) {
-        PartitionSet assignment = answer.assignment();
+    private HeartbeatResponse beat(ConsumerHeartbeatResult response) {
+        PartitionSet assignment = response.assignment();
         Set<TopicPartition> assigned = null;
         if (assignment != null) {
             var partitions = new HashSet<TopicPartition>();
@@ -91,7 +91,8 @@ final class SimGroupCalls implements GroupCalls {
                     (_, p) -> partitions.add(new TopicPartition(SimOwnership.ORDERS, p)));
             assigned = partitions;
         }
-        return new Beat(answer.memberEpoch(), answer.heartbeatIntervalMs(), assigned);
+        return new HeartbeatResponse(
+                response.memberEpoch(), response.heartbeatIntervalMs(), assigned);
     }
 
     private static @Nullable PartitionSet set(@Nullable Set<TopicPartition> owned) {
@@ -103,7 +104,7 @@ final class SimGroupCalls implements GroupCalls {
     }
 
     @Override
-    public CompletableFuture<Answer<Committed>> commit(
+    public CompletableFuture<CallResult<Committed>> commit(
             String group,
             String memberId,
             int memberEpoch,
@@ -127,41 +128,41 @@ final class SimGroupCalls implements GroupCalls {
                         -1,
                         ErrorCode.GROUP_ID_NOT_FOUND,
                         offsets);
-        return ask(TIMEOUT_MS, (gateway, connection) -> commit(commit, gateway, connection))
+        return send(TIMEOUT_MS, (gateway, connection) -> commit(commit, gateway, connection))
                 .thenApply(SimGroupCalls::committed);
     }
 
     /** As in the commit handler, a NOT_COORDINATOR error closes the connection. */
-    private static CompletableFuture<Answer<Results>> commit(
-            Commit commit, SimGateway gateway, SimConnection connection) {
-        return gateway.askInOrder(commit, connection.acceptedNs())
-                .whenComplete((answer, _) -> {
-                    if (isOfAnother(answer)) {
+    private static CompletableFuture<CallResult<Results>> commit(
+            Commit commit, SimGroupGateway gateway, SimConnection connection) {
+        return gateway.submitInOrder(commit, connection.acceptedNs())
+                .whenComplete((response, _) -> {
+                    if (isNotCoordinator(response)) {
                         connection.closeByGateway();
                     }
                 });
     }
 
-    private static boolean isOfAnother(Answer<?> answer) {
-        return answer instanceof Answer.Refused<?> refused
-                && refused.rejected().reason() == ErrorCode.NOT_COORDINATOR;
+    private static boolean isNotCoordinator(CallResult<?> response) {
+        return response instanceof CallResult.Failure<?> rejected
+                && rejected.rejected().reason() == ErrorCode.NOT_COORDINATOR;
     }
 
-    private static Answer<Committed> committed(Answer<Results> answer) {
-        return switch (answer) {
-            case Answer.Refused<Results> refused -> Answer.refused(refused.rejected());
-            case Answer.Given<Results> given -> {
-                Rejected first = given.value().refusals().getFirst();
-                yield first == null ? Answer.of(Committed.DONE) : Answer.refused(first);
+    private static CallResult<Committed> committed(CallResult<Results> response) {
+        return switch (response) {
+            case CallResult.Failure<Results> rejected -> CallResult.failure(rejected.rejected());
+            case CallResult.Success<Results> given -> {
+                Rejection first = given.value().rejections().getFirst();
+                yield first == null ? CallResult.of(Committed.DONE) : CallResult.failure(first);
             }
         };
     }
 
     @Override
-    public CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
+    public CompletableFuture<CallResult<Map<TopicPartition, Position>>> positions(
             String group, List<TopicPartition> partitions) {
-        return ask(new Fetch(group, null, -1, partitions))
-                .thenApply(answer -> answer.map(SimGroupCalls::known));
+        return send(new Fetch(group, null, -1, partitions))
+                .thenApply(response -> response.map(SimGroupCalls::known));
     }
 
     private static Map<TopicPartition, Position> known(List<Found> found) {
@@ -176,58 +177,62 @@ final class SimGroupCalls implements GroupCalls {
         return known;
     }
 
-    <R> CompletableFuture<Answer<R>> ask(GroupRequest<R> request) {
-        return ask(request, TIMEOUT_MS);
+    <R> CompletableFuture<CallResult<R>> send(GroupRequest<R> request) {
+        return send(request, TIMEOUT_MS);
     }
 
     /**
      * @param timeoutMs the time after which the member abandons the request and the connection
      */
-    <R> CompletableFuture<Answer<R>> ask(GroupRequest<R> request, long timeoutMs) {
-        return ask(timeoutMs, (gateway, _) -> gateway.ask(request));
+    <R> CompletableFuture<CallResult<R>> send(GroupRequest<R> request, long timeoutMs) {
+        return send(timeoutMs, (gateway, _) -> gateway.submit(request));
     }
 
-    private <R> CompletableFuture<Answer<R>> ask(
+    private <R> CompletableFuture<CallResult<R>> send(
             long timeoutMs,
-            BiFunction<SimGateway, SimConnection, CompletableFuture<Answer<R>>> question) {
-        var answer = new CompletableFuture<Answer<R>>();
+            BiFunction<SimGroupGateway, SimConnection, CompletableFuture<CallResult<R>>> request) {
+        var response = new CompletableFuture<CallResult<R>>();
         MetadataImage known = image.get();
-        int owner = known == MetadataImage.EMPTY ? -1 : SimOwnership.shard(known).coordinator();
-        SimGateway gateway = gateways.apply(owner);
+        int owner =
+                known == MetadataImage.EMPTY
+                        ? -1
+                        : SimOwnership.coordinatorPartition(known).coordinator();
+        SimGroupGateway gateway = gateways.apply(owner);
         if (gateway == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.COORDINATOR_NOT_AVAILABLE, "the group has no coordinator"));
         }
         SimConnection connection = connect(gateway);
         connection.send(() ->
-                question.apply(gateway, connection)
+                request.apply(gateway, connection)
                         .thenAccept(given ->
-                                connection.answer(() -> {
-                                    if (isOfAnother(given)) {
-                                        connection.giveUp();
+                                connection.respond(() -> {
+                                    if (isNotCoordinator(given)) {
+                                        connection.abandon();
                                     }
-                                    answer.complete(given);
+                                    response.complete(given);
                                 })));
         process.after(
                 timeoutMs * MS,
                 () -> {
-                    if (!answer.isDone()) {
-                        connection.giveUp();
-                        answer.complete(Answer.refused(ErrorCode.NETWORK_EXCEPTION, "no answer"));
+                    if (!response.isDone()) {
+                        connection.abandon();
+                        response.complete(
+                                CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "no answer"));
                     }
                 });
-        return answer;
+        return response;
     }
 
     /** Closes the connection to the previous coordinator if the coordinator has changed. */
-    private SimConnection connect(SimGateway gateway) {
+    private SimConnection connect(SimGroupGateway gateway) {
         SimConnection known = last;
         if (known != null) {
             if (known.isOpenTo(gateway)) {
                 return known;
             }
-            known.giveUp();
+            known.abandon();
         }
         var made = new SimConnection(address, process, gateway, network, scheduler);
         last = made;

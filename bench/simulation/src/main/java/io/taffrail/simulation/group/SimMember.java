@@ -1,9 +1,9 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimLoop;
 import io.taffrail.simulation.cluster.SimNetwork;
@@ -22,10 +22,10 @@ final class SimMember implements SimConsumer, GroupMember.Listener {
 
     static final String GROUP = "g";
 
-    private final @Nullable GatewayLife home;
+    private final @Nullable GatewayIncarnation home;
     private final SimProcess process;
     private final GroupMember member;
-    private final SimReading reading;
+    private final SimConsumption reading;
     private MetadataImage image = MetadataImage.EMPTY;
 
     /**
@@ -33,10 +33,10 @@ final class SimMember implements SimConsumer, GroupMember.Listener {
      */
     SimMember(
             int address,
-            @Nullable GatewayLife home,
+            @Nullable GatewayIncarnation home,
             SimScheduler scheduler,
             SimNetwork network,
-            Function<Integer, @Nullable SimGateway> gateways,
+            Function<Integer, @Nullable SimGroupGateway> gateways,
             Random random,
             GroupChecker checker) {
         this.home = home;
@@ -58,12 +58,13 @@ final class SimMember implements SimConsumer, GroupMember.Listener {
                         "member-" + address,
                         List.of(SimOwnership.ORDERS),
                         this);
-        this.reading = new SimReading(calls, process, random, checker, member::id, member::epoch);
+        this.reading =
+                new SimConsumption(calls, process, random, checker, member::id, member::epoch);
     }
 
     @Override
-    public void learn(MetadataImage news) {
-        process.run(() -> image = news);
+    public void onMetadata(MetadataImage next) {
+        process.run(() -> image = next);
     }
 
     @Override
@@ -73,8 +74,8 @@ final class SimMember implements SimConsumer, GroupMember.Listener {
     }
 
     @Override
-    public boolean livesOn(GatewayLife life) {
-        return life.equals(home);
+    public boolean runsOn(GatewayIncarnation incarnation) {
+        return incarnation.equals(home);
     }
 
     @Override
@@ -89,17 +90,17 @@ final class SimMember implements SimConsumer, GroupMember.Listener {
 
     @Override
     public void leave() {
-        reading.letGo(reading.owned()).thenRun(() -> member.leave().thenRun(process::kill));
+        reading.revoke(reading.owned()).thenRun(() -> member.leave().thenRun(process::kill));
     }
 
     @Override
     public void onAssigned(Set<TopicPartition> partitions) {
-        reading.take(partitions);
+        reading.assign(partitions);
     }
 
     @Override
     public CompletableFuture<?> onRevoked(Set<TopicPartition> partitions) {
-        return reading.letGo(partitions);
+        return reading.revoke(partitions);
     }
 
     @Override
@@ -108,7 +109,7 @@ final class SimMember implements SimConsumer, GroupMember.Listener {
     }
 
     @Override
-    public void onFailed(Rejected why) {
+    public void onFailed(Rejection why) {
         throw new Violation("%s cannot be a member: %s", member.id(), why);
     }
 

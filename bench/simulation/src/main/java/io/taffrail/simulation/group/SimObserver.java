@@ -1,6 +1,6 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimNetwork;
@@ -33,7 +33,7 @@ final class SimObserver {
             int address,
             SimScheduler scheduler,
             SimNetwork network,
-            Function<Integer, @Nullable SimGateway> gateways,
+            Function<Integer, @Nullable SimGroupGateway> gateways,
             int partitions,
             Random random,
             GroupChecker checker) {
@@ -49,21 +49,25 @@ final class SimObserver {
                         .toList();
     }
 
-    void learn(MetadataImage news) {
-        process.run(() -> image = news);
+    void onMetadata(MetadataImage next) {
+        process.run(() -> image = next);
     }
 
     void start() {
-        process.after(random.nextLong(200 * MS), this::lookOn);
+        process.after(random.nextLong(200 * MS), this::fetchPeriodically);
     }
 
-    private void lookOn() {
+    private void fetchPeriodically() {
         int[] moments =
-                partitions.stream().mapToInt(each -> checker.moment(each.partition())).toArray();
+                partitions.stream()
+                        .mapToInt(each -> checker.historyPosition(each.partition()))
+                        .toArray();
         checker.watch(
                 calls.committed(SimMember.GROUP, partitions)
-                        .thenAccept(answer -> {
-                            if (answer instanceof Answer.Given<Map<TopicPartition, Long>> given) {
+                        .thenAccept(response -> {
+                            if (response
+                                    instanceof
+                                    CallResult.Success<Map<TopicPartition, Long>> given) {
                                 for (TopicPartition each : partitions) {
                                     checker.onFetched(
                                             each.partition(),
@@ -72,6 +76,6 @@ final class SimObserver {
                                 }
                             }
                         }));
-        process.after(1 + random.nextLong(200 * MS), this::lookOn);
+        process.after(1 + random.nextLong(200 * MS), this::fetchPeriodically);
     }
 }

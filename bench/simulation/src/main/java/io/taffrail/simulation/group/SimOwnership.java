@@ -1,6 +1,6 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -31,8 +31,8 @@ final class SimOwnership {
 
     static final String ORDERS = "orders";
     static final UUID ORDERS_ID = new UUID(5, 2);
-    private static final UUID SHARDS_ID = new UUID(5, 1);
-    private static final String SHARDS = CoordinatedTopics.CONSUMER_OFFSETS;
+    private static final UUID OFFSETS_TOPIC_ID = new UUID(5, 1);
+    private static final String OFFSETS_TOPIC = CoordinatedTopics.CONSUMER_OFFSETS;
     private static final long MS = 1_000_000;
 
     private final SimScheduler scheduler;
@@ -42,25 +42,25 @@ final class SimOwnership {
 
     private final class Follower {
         private final Consumer<MetadataImage> listener;
-        private long heardNs;
+        private long lastArrivalNs;
 
         private Follower(Consumer<MetadataImage> listener) {
             this.listener = listener;
         }
 
-        private void tell(MetadataImage news) {
-            long atNs = scheduler.nowNs() + random.nextLong(slownessMs * MS);
-            heardNs = Math.max(heardNs + 1, atNs);
-            scheduler.after(heardNs - scheduler.nowNs(), () -> listener.accept(news));
+        private void publish(MetadataImage next) {
+            long atNs = scheduler.nowNs() + random.nextLong(delayMsMax * MS);
+            lastArrivalNs = Math.max(lastArrivalNs + 1, atNs);
+            scheduler.after(lastArrivalNs - scheduler.nowNs(), () -> listener.accept(next));
         }
     }
 
-    private long slownessMs = 20;
+    private long delayMsMax = 20;
 
     SimOwnership(SimScheduler scheduler, Random random, int partitions) {
         this.scheduler = scheduler;
         this.random = random;
-        apply(new TopicCreated(topic(SHARDS_ID, SHARDS, 1)));
+        apply(new TopicCreated(topic(OFFSETS_TOPIC_ID, OFFSETS_TOPIC, 1)));
         apply(new TopicCreated(topic(ORDERS_ID, ORDERS, partitions)));
     }
 
@@ -77,34 +77,34 @@ final class SimOwnership {
     void follow(Consumer<MetadataImage> listener) {
         var follower = new Follower(listener);
         followers.add(follower);
-        follower.tell(image);
+        follower.publish(image);
     }
 
     /** Sets the maximum delay with which nodes receive subsequent changes. */
-    void slowness(long ms) {
-        slownessMs = ms;
+    void delay(long ms) {
+        delayMsMax = ms;
     }
 
-    static PartitionImage shard(MetadataImage image) {
-        return Objects.requireNonNull(image.partition(SHARDS, 0));
+    static PartitionImage coordinatorPartition(MetadataImage image) {
+        return Objects.requireNonNull(image.partition(OFFSETS_TOPIC, 0));
     }
 
     /**
      * Assigns the coordinator partition. Assigning it to its current owner simulates a leader
      * change.
      */
-    int give(int gateway) {
-        PartitionImage now = shard(image).withCoordinator(gateway);
+    int assign(int gateway) {
+        PartitionImage now = coordinatorPartition(image).withCoordinator(gateway);
         apply(
                 new PartitionChanged(
-                        Objects.requireNonNull(image.topic(SHARDS)).id(),
+                        Objects.requireNonNull(image.topic(OFFSETS_TOPIC)).id(),
                         now,
                         ChangeReason.COORDINATOR_CHANGED));
         return now.leaderEpoch();
     }
 
     /** Registers a new incarnation of a gateway, which replaces the previous one. */
-    GatewayLife register(int gateway) {
+    GatewayIncarnation register(int gateway) {
         long epoch = image.appliedIndex() + 1;
         apply(
                 new NodeRegistered(
@@ -119,19 +119,19 @@ final class SimOwnership {
                                 false,
                                 List.of())));
         apply(new NodeUnfenced(gateway, epoch));
-        return new GatewayLife(gateway, epoch);
+        return new GatewayIncarnation(gateway, epoch);
     }
 
-    void fence(GatewayLife life) {
-        apply(new NodeFenced(life.nodeId(), life.epoch()));
+    void fence(GatewayIncarnation incarnation) {
+        apply(new NodeFenced(incarnation.nodeId(), incarnation.epoch()));
     }
 
-    void unfence(GatewayLife life) {
-        apply(new NodeUnfenced(life.nodeId(), life.epoch()));
+    void unfence(GatewayIncarnation incarnation) {
+        apply(new NodeUnfenced(incarnation.nodeId(), incarnation.epoch()));
     }
 
     private void apply(MetadataEvent event) {
         image = image.evolve(event, image.appliedIndex() + 1);
-        followers.forEach(each -> each.tell(image));
+        followers.forEach(each -> each.publish(image));
     }
 }

@@ -282,7 +282,7 @@ final class Administration {
                 .propose(
                         command,
                         reply -> {
-                            if (!(reply instanceof CommandReply.Refused)) {
+                            if (!(reply instanceof CommandReply.Rejected)) {
                                 agenda.note(action, reply);
                             }
                         });

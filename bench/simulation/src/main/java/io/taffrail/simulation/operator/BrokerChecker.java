@@ -4,8 +4,8 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.simulation.cluster.BrokerLife;
 import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.SimWorld;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class BrokerChecker {
     private long knownSinceNs;
 
     /** Whether the broker's logs may be incomplete or damaged. */
-    boolean isHarmed;
+    boolean isDamaged;
 
     BrokerChecker(SimWorld world, SimBroker broker, ClusterModel model) {
         this.world = world;
@@ -40,7 +40,7 @@ final class BrokerChecker {
 
     /** Checks the replicas that have changed. Called after each event. */
     void check() {
-        BrokerLife life = broker.life();
+        SimBrokerIncarnation life = broker.incarnation();
         Partitions here = life == null ? null : life.partitions();
         if (life == null || here == null) {
             return;
@@ -69,7 +69,7 @@ final class BrokerChecker {
         return check.check(
                 ClusterModel.isCompacted(known, topicId)
                         || ClusterModel.isCompacted(knownBefore, topicId),
-                isHarmed);
+                isDamaged);
     }
 
     /** Whether every replica of the broker is in the ISR, and readable up to that offset. */

@@ -1,8 +1,8 @@
 package io.taffrail.simulation.operator;
 
-import io.taffrail.simulation.cluster.BrokerLife;
-import io.taffrail.simulation.cluster.Faults;
 import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
+import io.taffrail.simulation.cluster.SimFaults;
 import io.taffrail.simulation.cluster.SimWorld;
 import io.taffrail.simulation.cluster.Violation;
 import java.util.Random;
@@ -14,20 +14,20 @@ import java.util.Random;
  */
 final class Cloning {
 
-    private static final long CALM_NS = 1_000_000_000;
-    private static final long CALM_TIMEOUT_MS = 6_000;
+    private static final long STABLE_NS = 1_000_000_000;
+    private static final long STABLE_TIMEOUT_MS = 6_000;
 
     /** Longer than a session timeout, which a clone must not be able to wait out. */
     private static final long CLONE_MS_MAX = 3_000;
 
     private final SimWorld world;
-    private final Faults faults;
+    private final SimFaults faults;
     private final Agenda agenda;
     private final Random random;
     private boolean isInProgress;
     private long disturbedAtNs;
 
-    Cloning(SimWorld world, Faults faults, Agenda agenda, Random random) {
+    Cloning(SimWorld world, SimFaults faults, Agenda agenda, Random random) {
         this.world = world;
         this.faults = faults;
         this.agenda = agenda;
@@ -42,20 +42,20 @@ final class Cloning {
     void begin() {
         isInProgress = true;
         disturbedAtNs = world.scheduler().nowNs();
-        agenda.when(this::isCalm, CALM_TIMEOUT_MS, this::startClone);
+        agenda.when(this::isStable, STABLE_TIMEOUT_MS, this::startClone);
     }
 
-    private boolean isCalm() {
+    private boolean isStable() {
         if (faults.isAnyInProgress()
                 || !agenda.isEmpty()
                 || !world.brokers().stream().allMatch(SimBroker::isServing)) {
             disturbedAtNs = world.scheduler().nowNs();
         }
-        return world.scheduler().nowNs() - disturbedAtNs > CALM_NS;
+        return world.scheduler().nowNs() - disturbedAtNs > STABLE_NS;
     }
 
     private void startClone() {
-        if (!isCalm()) {
+        if (!isStable()) {
             isInProgress = false;
             return;
         }
@@ -64,10 +64,10 @@ final class Cloning {
         agenda.note(Action.CLONE, "broker " + original.id());
         clone.start();
         agenda.when(
-                () -> isAdmitted(clone),
+                () -> isRegistered(clone),
                 100 + random.nextLong(CLONE_MS_MAX),
                 () -> {
-                    if (isAdmitted(clone)) {
+                    if (isRegistered(clone)) {
                         throw new Violation("a clone of broker %d was registered", clone.id());
                     }
                     clone.kill();
@@ -75,8 +75,8 @@ final class Cloning {
                 });
     }
 
-    private static boolean isAdmitted(SimBroker clone) {
-        BrokerLife life = clone.life();
+    private static boolean isRegistered(SimBroker clone) {
+        SimBrokerIncarnation life = clone.incarnation();
         return life != null && life.link().nodeEpoch() >= 0;
     }
 }

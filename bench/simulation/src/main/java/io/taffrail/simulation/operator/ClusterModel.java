@@ -84,7 +84,7 @@ final class ClusterModel {
 
     /** The replica in the broker's running process, or null. */
     @Nullable Partition replica(int brokerId, PartitionModel model) {
-        var life = world.broker(brokerId).life();
+        var life = world.broker(brokerId).incarnation();
         var partitions = life == null ? null : life.partitions();
         return partitions == null ? null : partitions.find(model.topicId, model.partition);
     }

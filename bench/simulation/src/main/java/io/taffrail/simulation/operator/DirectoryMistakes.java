@@ -56,14 +56,14 @@ final class DirectoryMistakes {
         boolean isClean = needsCleanStop(mistake) || random.nextBoolean();
         down.forEach(each -> agenda.within(100, isClean ? each::stop : each::kill));
         agenda.when(
-                () -> down.stream().allMatch(each -> each.life() == null),
+                () -> down.stream().allMatch(each -> each.incarnation() == null),
                 1_000,
                 () ->
                         agenda.within(
                                 100,
                                 () -> {
                                     SimBroker victim = victim(down, partition);
-                                    if (victim.life() == null) {
+                                    if (victim.incarnation() == null) {
                                         make(mistake, victim, partition);
                                     }
                                     victim.start();
@@ -121,11 +121,11 @@ final class DirectoryMistakes {
             case MISSING_PARTITION ->
                     delete(disk, files)
                             && delete(disk, List.of(directory))
-                            && redundancy.tryHarm(broker);
-            case TRUNCATED_SEGMENT -> truncate(disk, segments) && redundancy.tryHarm(broker);
+                            && redundancy.tryDamage(broker);
+            case TRUNCATED_SEGMENT -> truncate(disk, segments) && redundancy.tryDamage(broker);
             case DAMAGED_RECORD ->
-                    DiskDamage.strike(disk, random, agenda.anyOf(segments), partition.endOffset())
-                            && redundancy.tryHarm(broker);
+                    DiskDamage.corrupt(disk, random, agenda.anyOf(segments), partition.endOffset())
+                            && redundancy.tryDamage(broker);
             default -> throw new IllegalArgumentException(mistake.name());
         };
     }
@@ -178,9 +178,11 @@ final class DirectoryMistakes {
 
     /** Backs up every broker, running or not. */
     void takeCopies() {
-        for (SimBroker broker : redundancy.isAnyHarmed() ? List.<SimBroker>of() : world.brokers()) {
-            if (broker.life() == null || broker.isServing()) {
-                UUID run = broker.life() == null ? null : registration(broker).incarnationId();
+        for (SimBroker broker :
+                redundancy.isAnyDamaged() ? List.<SimBroker>of() : world.brokers()) {
+            if (broker.incarnation() == null || broker.isServing()) {
+                UUID run =
+                        broker.incarnation() == null ? null : registration(broker).incarnationId();
                 copies.computeIfAbsent(broker.id(), _ -> new ArrayList<>())
                         .add(new Copy(copyOf(broker.disk()), run));
             }
@@ -194,7 +196,7 @@ final class DirectoryMistakes {
         if (copy == null
                 || registration(broker).incarnationId().equals(copy.run())
                         && !world.controllers().image().recovery().hasShutDown(broker.id())
-                || !redundancy.tryHarm(broker)) {
+                || !redundancy.tryDamage(broker)) {
             return null;
         }
         forgetForeignFiles(broker);

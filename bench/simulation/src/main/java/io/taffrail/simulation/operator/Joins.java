@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
  * Adds a node whose settings would delete records. Its first attempts fail before its controller
  * becomes a voter, and must leave no state behind. It then receives the only replica of every
  * partition.
+ *
  * @param await runs the simulation until the named condition holds
  */
 record Joins(

@@ -15,6 +15,7 @@ import java.util.List;
 
 /**
  * The entry that a consumer reads at one offset.
+ *
  * @param value see {@link Values}; 0 for a marker
  */
 record LogEntry(long offset, Kind kind, long value) {
@@ -60,7 +61,7 @@ record LogEntry(long offset, Kind kind, long value) {
                     reader.open(bytes, at);
                     BatchHeader batch = reader.header();
                     boolean isStable = batch.nextOffset() <= view.lastStableOffset();
-                    boolean isVisible = filter.shows(bytes, at) && isStable;
+                    boolean isVisible = filter.isVisible(bytes, at) && isStable;
                     addRecords(reader, next, isVisible, entries);
                     next = batch.nextOffset();
                 }

@@ -4,8 +4,8 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.simulation.cluster.ClusterChecker;
-import io.taffrail.simulation.cluster.Faults;
 import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimFaults;
 import io.taffrail.simulation.cluster.SimWorld;
 import io.taffrail.simulation.cluster.Violation;
 import io.taffrail.simulation.disk.SimDisk;
@@ -40,7 +40,7 @@ public final class OperatorSimulation {
     private final ClusterModel model;
     private final List<BrokerChecker> checks;
     private final Redundancy redundancy;
-    private final Faults faults;
+    private final SimFaults faults;
     private final SimClient client;
     private final Agenda agenda;
     private final Administration administration;
@@ -72,7 +72,7 @@ public final class OperatorSimulation {
         redundancy = new Redundancy(world, model, checks);
         int oneIn = 2 + random.nextInt(4);
         actions = Arrays.stream(Action.values()).filter(_ -> random.nextInt(oneIn) == 0).toList();
-        faults = new Faults(world, newRandom(), excludedFaults(), redundancy::losePower);
+        faults = new SimFaults(world, newRandom(), excludedFaults(), redundancy::losePower);
         client = new SimClient(world, model, newRandom());
         agenda = new Agenda(world.scheduler(), newRandom());
         administration = new Administration(world, redundancy, agenda, newRandom());
@@ -86,13 +86,13 @@ public final class OperatorSimulation {
         return new Random(random.nextLong());
     }
 
-    private Set<Faults.Kind> excludedFaults() {
+    private Set<SimFaults.Kind> excludedFaults() {
         // In this simulation the operator damages disks, within the limits of Redundancy.
-        Set<Faults.Kind> excluded = EnumSet.of(Faults.Kind.WIPE, Faults.Kind.ROT);
+        Set<SimFaults.Kind> excluded = EnumSet.of(SimFaults.Kind.WIPE, SimFaults.Kind.ROT);
         if (actions.contains(Action.FLUSH_MESSAGES)) {
             // A failed disk recovers only after a power loss, which may not be allowed at that
             // time.
-            excluded.add(Faults.Kind.DISK_FAILS);
+            excluded.add(SimFaults.Kind.DISK_FAILS);
         }
         return excluded;
     }
@@ -104,7 +104,7 @@ public final class OperatorSimulation {
         await("brokers to register", () -> world.brokers().stream().allMatch(SimBroker::isServing));
         topics.forEach(administration::create);
         await("the topics", () -> world.controllers().image().topics().size() == topics.size());
-        storm();
+        runFaultPhase();
         await("the operator to finish", () -> agenda.isEmpty() && !faults.isAnyInProgress());
         settle();
         // A restart exposes errors that exist only on disk.
@@ -125,7 +125,7 @@ public final class OperatorSimulation {
         return agenda.done();
     }
 
-    private void storm() {
+    private void runFaultPhase() {
         long endNs = nowNs() + (2_000 + random.nextInt(6_000)) * MS;
         int transactionsPercent = random.nextInt(3) * 10;
         repeat(
@@ -140,7 +140,7 @@ public final class OperatorSimulation {
                 200 + random.nextInt(3_000),
                 () -> {
                     if (!cloning.isInProgress()) {
-                        faults.strike();
+                        faults.inject();
                     }
                 });
         if (actions.contains(Action.OLDER_COPY)) {
@@ -230,7 +230,7 @@ public final class OperatorSimulation {
         }
         return isInSync
                 && !client.hasOpenTransactions()
-                && !redundancy.isAnyHarmed()
+                && !redundancy.isAnyDamaged()
                 && model.existing().stream()
                         .allMatch(each -> each.image.hasLeader() && !each.image.isReassigning());
     }
@@ -252,9 +252,9 @@ public final class OperatorSimulation {
         return true;
     }
 
-    private void await(String what, BooleanSupplier isSo) {
+    private void await(String what, BooleanSupplier condition) {
         long deadlineNs = nowNs() + HEAL_MS_MAX * MS;
-        while (!isSo.getAsBoolean()) {
+        while (!condition.getAsBoolean()) {
             if (nowNs() > deadlineNs) {
                 throw new Violation("waited %d ms for %s: %s", HEAL_MS_MAX, what, describe());
             }

@@ -22,8 +22,8 @@ final class Redundancy {
     private final SimWorld world;
     private final ClusterModel model;
     private final List<BrokerChecker> checks;
-    private final Map<PartitionModel, Long> endOffsetsAtHarm = new HashMap<>();
-    private @Nullable BrokerChecker harmed;
+    private final Map<PartitionModel, Long> endOffsetsAtDamage = new HashMap<>();
+    private @Nullable BrokerChecker damaged;
     private long reassigningUntilNs;
     private boolean mayBeUnsynced;
 
@@ -33,16 +33,16 @@ final class Redundancy {
         this.checks = checks;
     }
 
-    boolean isAnyHarmed() {
-        return harmed != null;
+    boolean isAnyDamaged() {
+        return damaged != null;
     }
 
     /**
      * Whether the broker may lose records at this point. If so, it counts as damaged until it is in
      * sync.
      */
-    boolean tryHarm(SimBroker broker) {
-        return tryHarm(broker, each -> each.isCompleteWithout(broker.id()));
+    boolean tryDamage(SimBroker broker) {
+        return tryDamage(broker, each -> each.isCompleteWithout(broker.id()));
     }
 
     /**
@@ -50,20 +50,20 @@ final class Redundancy {
      */
     boolean tryUnmount(SimBroker broker) {
         int id = broker.id();
-        return tryHarm(broker, each -> each.isCompleteWithout(id) || each.isOnlyEligible(id));
+        return tryDamage(broker, each -> each.isCompleteWithout(id) || each.isOnlyEligible(id));
     }
 
-    private boolean tryHarm(SimBroker broker, Predicate<PartitionModel> isSafe) {
+    private boolean tryDamage(SimBroker broker, Predicate<PartitionModel> isSafe) {
         List<PartitionModel> assigned = model.assignedTo(broker.id());
-        if (harmed != null
+        if (damaged != null
                 || world.scheduler().nowNs() < reassigningUntilNs
                 || !assigned.stream().allMatch(isSafe)) {
             return false;
         }
-        assigned.forEach(each -> endOffsetsAtHarm.put(each, each.endOffset()));
-        harmed = checks.get(broker.id() - 1);
-        harmed.isHarmed = true;
-        awaitRecovery(harmed);
+        assigned.forEach(each -> endOffsetsAtDamage.put(each, each.endOffset()));
+        damaged = checks.get(broker.id() - 1);
+        damaged.isDamaged = true;
+        awaitRecovery(damaged);
         return true;
     }
 
@@ -72,9 +72,9 @@ final class Redundancy {
                 .after(
                         CHECK_NS,
                         () -> {
-                            if (check.isInSync(each -> endOffsetsAtHarm.getOrDefault(each, 0L))) {
-                                check.isHarmed = false;
-                                harmed = null;
+                            if (check.isInSync(each -> endOffsetsAtDamage.getOrDefault(each, 0L))) {
+                                check.isDamaged = false;
+                                damaged = null;
                                 model.existing().forEach(each -> each.unsyncedBroker = -1);
                             } else {
                                 awaitRecovery(check);
@@ -84,10 +84,10 @@ final class Redundancy {
 
     /** Whether a reassignment may be requested now. */
     boolean tryReassign() {
-        if (harmed == null) {
+        if (damaged == null) {
             reassigningUntilNs = world.scheduler().nowNs() + DECISION_NS;
         }
-        return harmed == null;
+        return damaged == null;
     }
 
     /** From this point, a power loss may remove acknowledged records from a broker. */
@@ -99,7 +99,7 @@ final class Redundancy {
     void losePower(SimBroker broker) {
         if (!mayBeUnsynced) {
             broker.crash();
-        } else if (tryHarm(broker)) {
+        } else if (tryDamage(broker)) {
             model.assignedTo(broker.id()).forEach(each -> each.unsyncedBroker = broker.id());
             broker.crash();
         } else {

@@ -12,7 +12,7 @@ import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.protocol.records.TransactionMarker;
-import io.taffrail.simulation.cluster.BrokerLife;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.SimClock;
 import io.taffrail.simulation.cluster.SimWorld;
 import io.taffrail.simulation.cluster.Values;
@@ -141,11 +141,14 @@ final class SimClient {
 
     /** Finds the leader in the metadata of a random broker, which may be stale. */
     private void toLeader(PartitionModel of, Consumer<Partition> request) {
-        BrokerLife asked = world.brokers().get(random.nextInt(world.brokers().size())).life();
+        SimBrokerIncarnation broker =
+                world.brokers().get(random.nextInt(world.brokers().size())).incarnation();
         PartitionImage known =
-                asked == null ? null : asked.link().image().partition(of.topicId, of.partition);
-        BrokerLife leader =
-                known == null || !known.hasLeader() ? null : world.broker(known.leader()).life();
+                broker == null ? null : broker.link().image().partition(of.topicId, of.partition);
+        SimBrokerIncarnation leader =
+                known == null || !known.hasLeader()
+                        ? null
+                        : world.broker(known.leader()).incarnation();
         if (leader != null) {
             world.network()
                     .send(

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
  * Restores the last running broker from a snapshot of the same run, which it cannot distinguish
  * from a crash. It leads with outdated logs until the other brokers return. Each partition must
  * then recover its records, or go offline if the outdated leader has accepted writes.
+ *
  * @param await runs the simulation until the named condition holds
  * @param settle runs it until all replicas are in sync and agree with the model
  */
@@ -40,7 +41,8 @@ record SnapshotRestore(
         settle.run();
         others.forEach(SimBroker::stop);
         await.accept(
-                "brokers to stop", () -> others.stream().allMatch(each -> each.life() == null));
+                "brokers to stop",
+                () -> others.stream().allMatch(each -> each.incarnation() == null));
         victim.kill();
         victim.mount(snapshot);
 

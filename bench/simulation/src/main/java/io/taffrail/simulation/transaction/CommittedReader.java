@@ -9,8 +9,8 @@ import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.TransactionMarker;
-import io.taffrail.simulation.cluster.BrokerLife;
 import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.Violation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,9 +31,9 @@ final class CommittedReader {
     private final int partition;
     private final TransactionLedger ledger;
     private final List<Batch> batches = new ArrayList<>();
-    private int shown;
+    private int visibleBatches;
     private long scannedTo;
-    private long shownTo;
+    private long visibleEnd;
     private int epoch = -1;
     private boolean isAtEnd;
 
@@ -67,24 +67,25 @@ final class CommittedReader {
         }
         epoch = view.leaderEpoch();
         long stable = view.lastStableOffset();
-        if (stable < shownTo) {
+        if (stable < visibleEnd) {
             throw new Violation(
                     "the last stable offset of partition %d goes back from %d to %d in epoch %d",
-                    partition, shownTo, stable, epoch);
+                    partition, visibleEnd, stable, epoch);
         }
         scan(view.log(), view.highWatermark());
-        while (shown < batches.size() && batches.get(shown).nextOffset() <= stable) {
-            show(shown);
-            shown++;
+        while (visibleBatches < batches.size()
+                && batches.get(visibleBatches).nextOffset() <= stable) {
+            deliver(visibleBatches);
+            visibleBatches++;
         }
-        shownTo = stable;
+        visibleEnd = stable;
         isAtEnd = stable == view.highWatermark() && stable == view.log().endOffset();
     }
 
     private @Nullable PartitionView leader(List<SimBroker> brokers) {
         PartitionView newest = null;
         for (SimBroker broker : brokers) {
-            BrokerLife life = broker.life();
+            SimBrokerIncarnation life = broker.incarnation();
             Partitions here = life == null ? null : life.partitions();
             Partition found = here == null ? null : here.find(topic, partition);
             PartitionView view = found == null ? null : found.view();
@@ -99,11 +100,11 @@ final class CommittedReader {
     private boolean isServing(PartitionView view) {
         return view.isLeader()
                 && view.isSettled()
-                && !view.isCutOff()
+                && !view.isIsolated()
                 && view.leaderEpoch() >= epoch;
     }
 
-    private void show(int index) {
+    private void deliver(int index) {
         Batch batch = batches.get(index);
         if (batch.marker() != null) {
             return;
@@ -170,6 +171,7 @@ final class CommittedReader {
 
     @Override
     public String toString() {
-        return "%d: read to %d of %d in epoch %d".formatted(partition, shownTo, scannedTo, epoch);
+        return "%d: read to %d of %d in epoch %d"
+                .formatted(partition, visibleEnd, scannedTo, epoch);
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.simulation.transaction;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimWorld;
@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the requests of one process. A request or its response can be delayed or lost, and the call
  * then times out.
+ *
  * @param from the address of the process
  */
 public record SimCalls(SimWorld world, int from, SimProcess process) {
@@ -21,17 +22,17 @@ public record SimCalls(SimWorld world, int from, SimProcess process) {
      * @param receiver null if no process runs at that address
      * @param request runs in the receiver, with a callback for the response
      */
-    public <T> CompletableFuture<Answer<T>> ask(
+    public <T> CompletableFuture<CallResult<T>> call(
             int to,
             @Nullable SimProcess receiver,
             long timeoutMs,
-            Consumer<Consumer<Answer<T>>> request) {
-        var answer = new CompletableFuture<Answer<T>>();
+            Consumer<Consumer<CallResult<T>>> request) {
+        var response = new CompletableFuture<CallResult<T>>();
         process.after(
                 receiver == null ? 1 : timeoutMs * MS,
                 () ->
-                        answer.complete(
-                                Answer.refused(
+                        response.complete(
+                                CallResult.failure(
                                         ErrorCode.NETWORK_EXCEPTION, to + " does not answer")));
         if (receiver != null) {
             world.network()
@@ -39,12 +40,12 @@ public record SimCalls(SimWorld world, int from, SimProcess process) {
                             from,
                             to,
                             receiver,
-                            () -> request.accept(given -> reply(to, answer, given)));
+                            () -> request.accept(given -> reply(to, response, given)));
         }
-        return answer;
+        return response;
     }
 
-    private <T> void reply(int to, CompletableFuture<Answer<T>> answer, Answer<T> given) {
-        world.network().send(to, from, process, () -> answer.complete(given));
+    private <T> void reply(int to, CompletableFuture<CallResult<T>> response, CallResult<T> given) {
+        world.network().send(to, from, process, () -> response.complete(given));
     }
 }

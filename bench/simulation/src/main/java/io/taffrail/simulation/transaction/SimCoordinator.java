@@ -1,11 +1,11 @@
 package io.taffrail.simulation.transaction;
 
-import io.taffrail.gateway.coordinator.ShardPorts;
+import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.api.GroupCoordinator;
 import io.taffrail.gateway.coordinator.api.NewProducerIds;
 import io.taffrail.gateway.coordinator.api.TransactionCoordinator;
 import io.taffrail.gateway.coordinator.api.TransactionalCommits;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimClock;
@@ -41,10 +41,10 @@ public final class SimCoordinator {
     private final int id;
     private final LongSupplier producerIds;
     private final Random random;
-    private Life life;
+    private Incarnation incarnation;
 
     /** One process and its components. */
-    public record Life(
+    public record Incarnation(
             SimProcess process,
             SimLink link,
             GroupCoordinator groups,
@@ -59,22 +59,22 @@ public final class SimCoordinator {
         this.id = id;
         this.producerIds = producerIds;
         this.random = random;
-        this.life = begin();
+        this.incarnation = begin();
     }
 
-    private Life begin() {
+    private Incarnation begin() {
         var process = new SimProcess(world.scheduler());
         var link = new SimLink(world, id, process, new UUID(random.nextLong(), random.nextLong()));
         var calls = new SimCalls(world, id, process);
         var leaders = new SimLeaders(world, calls, link::image);
-        Supplier<CompletableFuture<Answer<ProducerIdentity>>> free =
+        Supplier<CompletableFuture<CallResult<ProducerIdentity>>> free =
                 () ->
                         CompletableFuture.completedFuture(
-                                Answer.of(
+                                CallResult.of(
                                         new ProducerIdentity(producerIds.getAsLong(), (short) 0)));
-        Supplier<ShardPorts> ports =
+        Supplier<CoordinatorPorts> ports =
                 () ->
-                        new ShardPorts(
+                        new CoordinatorPorts(
                                 id,
                                 link::nodeEpoch,
                                 link::image,
@@ -91,7 +91,7 @@ public final class SimCoordinator {
         var commits =
                 new TransactionalCommits(groups, claim -> all.verify(calls, link.image(), claim));
         var begun =
-                new Life(
+                new Incarnation(
                         process,
                         link,
                         groups,
@@ -102,12 +102,12 @@ public final class SimCoordinator {
         return begun;
     }
 
-    private static void join(Life begun) {
+    private static void join(Incarnation begun) {
         begun.link().listen(image -> follow(begun, image));
         begun.link().register(List.of());
     }
 
-    private static void follow(Life begun, MetadataImage image) {
+    private static void follow(Incarnation begun, MetadataImage image) {
         begun.groups().follow(image);
         begun.transactions().follow(image);
     }
@@ -116,13 +116,13 @@ public final class SimCoordinator {
         return id;
     }
 
-    public Life life() {
-        return life;
+    public Incarnation incarnation() {
+        return incarnation;
     }
 
     /** Kills the process and starts a new one without any state. */
     public void crash() {
-        SimProcess dying = life.process();
+        SimProcess dying = incarnation.process();
         dying.kill();
         // The operating system closes the connections.
         world.network()
@@ -131,6 +131,6 @@ public final class SimCoordinator {
                         SimControllers.ID,
                         world.controllers().process(),
                         () -> world.controllers().closed(id, dying));
-        life = begin();
+        incarnation = begin();
     }
 }

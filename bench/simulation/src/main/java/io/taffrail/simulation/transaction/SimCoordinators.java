@@ -3,14 +3,14 @@ package io.taffrail.simulation.transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verified;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.api.TransactionPartitions.Verification;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimCoordinators {
 
     public static final int FIRST_ID = 1000;
-    private static final long ANSWER_MS = 1_000;
+    private static final long RESPONSE_TIMEOUT_MS = 1_000;
 
     private final List<SimCoordinator> all = new ArrayList<>();
 
@@ -46,65 +46,71 @@ public final class SimCoordinators {
     CompletableFuture<Verification> verify(SimCalls calls, MetadataImage image, Claim claim) {
         var producer = new ProducerIdentity(claim.producerId(), claim.producerEpoch());
         var partition = new TopicPartition(claim.topic(), claim.partition());
-        return this.<Verified>ask(
+        return this.<Verified>call(
                         calls,
-                        CoordinatorShards.shardOfTransaction(claim.transactionalId(), image),
-                        (gateway, answer) -> {
+                        CoordinatorPartitioner.partitionOfTransaction(
+                                claim.transactionalId(), image),
+                        (gateway, result) -> {
                             if (claim.mayAdd()) {
                                 gateway.transactions()
-                                        .ask(
+                                        .submit(
                                                 new Add(
                                                         claim.transactionalId(),
                                                         producer,
                                                         List.of(partition)))
                                         .thenAccept(added ->
-                                                answer.accept(
+                                                result.accept(
                                                         added.map(_ ->
                                                                 new Verified(
                                                                         List.of(partition), -1))));
                             } else {
                                 gateway.transactions()
-                                        .ask(
+                                        .submit(
                                                 new Verify(
                                                         claim.transactionalId(),
                                                         producer,
                                                         List.of(partition)))
-                                        .thenAccept(answer);
+                                        .thenAccept(result);
                             }
                         })
                 .thenApply(response ->
                         new Verification(
-                                objection(response.map(each -> !each.partitions().isEmpty())),
+                                rejection(response.map(each -> !each.partitions().isEmpty())),
                                 response.fold(Verified::startMs, _ -> -1L)));
     }
 
-    private static Optional<Rejected> objection(Answer<Boolean> answer) {
-        return switch (answer) {
-            case Answer.Refused<Boolean> refused -> Optional.of(refused.rejected());
-            case Answer.Given<Boolean> given ->
+    private static Optional<Rejection> rejection(CallResult<Boolean> response) {
+        return switch (response) {
+            case CallResult.Failure<Boolean> rejected -> Optional.of(rejected.rejected());
+            case CallResult.Success<Boolean> given ->
                     given.value()
                             ? Optional.empty()
                             : Optional.of(
-                                    new Rejected(
+                                    new Rejection(
                                             ErrorCode.TRANSACTION_ABORTABLE,
                                             "the partition is no part of the transaction"));
         };
     }
 
     /**
-     * @param shard the partition whose coordinator receives the request, or null if it is unknown
+     * @param coordinatorPartition the partition whose coordinator receives the request, or null if
+     *     it is unknown
      * @param request runs in the gateway
      */
-    public <T> CompletableFuture<Answer<T>> ask(
+    public <T> CompletableFuture<CallResult<T>> call(
             SimCalls calls,
-            @Nullable PartitionImage shard,
-            BiConsumer<SimCoordinator.Life, Consumer<Answer<T>>> request) {
-        SimCoordinator gateway = shard == null ? null : find(shard.coordinator());
+            @Nullable PartitionImage coordinatorPartition,
+            BiConsumer<SimCoordinator.Incarnation, Consumer<CallResult<T>>> request) {
+        SimCoordinator gateway =
+                coordinatorPartition == null ? null : find(coordinatorPartition.coordinator());
         if (gateway == null) {
-            return calls.ask(0, null, ANSWER_MS, _ -> {});
+            return calls.call(0, null, RESPONSE_TIMEOUT_MS, _ -> {});
         }
-        SimCoordinator.Life life = gateway.life();
-        return calls.ask(
-                gateway.id(), life.process(), ANSWER_MS, answer -> request.accept(life, answer));
+        SimCoordinator.Incarnation incarnation = gateway.incarnation();
+        return calls.call(
+                gateway.id(),
+                incarnation.process(),
+                RESPONSE_TIMEOUT_MS,
+                response -> request.accept(incarnation, response));
     }
 }

@@ -13,16 +13,16 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.simulation.cluster.BrokerLife;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.SimWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimLeaders implements PartitionWriter, PartitionReader {
 
-    private static final long ANSWER_MS = 1_000;
+    private static final long RESPONSE_TIMEOUT_MS = 1_000;
 
     private final SimWorld world;
     private final SimCalls calls;
@@ -51,10 +51,10 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
 
     /** Appends as a coordinator does to its own partition. */
     @Override
-    public CompletableFuture<Answer<Produced>> produce(
+    public CompletableFuture<CallResult<Produced>> produce(
             TopicPartition partition,
             ByteBuffer batch,
-            io.taffrail.gateway.link.Acks acks,
+            io.taffrail.gateway.link.ProduceAcks acks,
             int timeoutMs) {
         return append(partition, batch, AppendOrigin.COORDINATOR, null);
     }
@@ -62,7 +62,7 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
     /**
      * @param transaction creates the transaction in the receiving broker; null for none
      */
-    public CompletableFuture<Answer<Produced>> append(
+    public CompletableFuture<CallResult<Produced>> append(
             TopicPartition partition,
             ByteBuffer batch,
             AppendOrigin origin,
@@ -70,14 +70,14 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
         ByteBuffer sent = ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
         return toLeader(
                 partition,
-                (broker, found, answer) ->
+                (broker, found, response) ->
                         found.append(
                                 new PendingAppend(
                                         new AppendRequest(copy(sent), origin),
                                         Acks.ALL,
-                                        world.scheduler().nowNs() + ANSWER_MS * 1_000_000,
+                                        world.scheduler().nowNs() + RESPONSE_TIMEOUT_MS * 1_000_000,
                                         () -> {},
-                                        result -> answer.accept(produced(result)),
+                                        result -> response.accept(produced(result)),
                                         null,
                                         transaction == null ? null : transaction.on(broker))));
     }
@@ -85,7 +85,7 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
     /** Creates the transaction of a batch on the broker that received it. */
     @FunctionalInterface
     public interface Transactions {
-        ProducerTransaction on(BrokerLife broker);
+        ProducerTransaction on(SimBrokerIncarnation broker);
     }
 
     /** Copies the bytes, because the broker modifies them. */
@@ -93,25 +93,25 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
         return ByteBuffer.allocate(sent.limit()).put(sent.duplicate()).flip();
     }
 
-    private static Answer<Produced> produced(AppendResult result) {
+    private static CallResult<Produced> produced(AppendResult result) {
         return switch (result) {
-            case Appended appended -> Answer.of(new Produced(appended.firstOffset(), -1));
-            case Refused refused -> Answer.refused(refused.rejected());
+            case Appended appended -> CallResult.of(new Produced(appended.firstOffset(), -1));
+            case Rejected rejected -> CallResult.failure(rejected.rejected());
         };
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
         int known = epochOf(partition);
         return toLeader(
                 partition,
-                (_, found, answer) ->
-                        answer.accept(
-                                standing(
+                (_, found, response) ->
+                        response.accept(
+                                readInEpoch(
                                         found,
                                         known,
-                                        view -> Answer.of(read(view, offset, maxBytes)))));
+                                        view -> CallResult.of(read(view, offset, maxBytes)))));
     }
 
     private static Fetched read(PartitionView view, long offset, int maxBytes) {
@@ -131,46 +131,46 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
         int known = epochOf(partition);
         return toLeader(
                 partition,
-                (_, found, answer) ->
-                        answer.accept(
-                                standing(
+                (_, found, response) ->
+                        response.accept(
+                                readInEpoch(
                                         found,
                                         known,
                                         view ->
                                                 timestampMs == EARLIEST
-                                                        ? Answer.of(view.log().logStartOffset())
+                                                        ? CallResult.of(view.log().logStartOffset())
                                                         : end(view))));
     }
 
-    private static Answer<Long> end(PartitionView view) {
+    private static CallResult<Long> end(PartitionView view) {
         return view.isSettled()
-                ? Answer.of(view.highWatermark())
-                : Answer.refused(ErrorCode.OFFSET_NOT_AVAILABLE, "the leader is new");
+                ? CallResult.of(view.highWatermark())
+                : CallResult.failure(ErrorCode.OFFSET_NOT_AVAILABLE, "the leader is new");
     }
 
     /** A read from a leader's view. */
-    public interface Question<T> {
-        Answer<T> of(PartitionView view);
+    public interface Query<T> {
+        CallResult<T> of(PartitionView view);
     }
 
-    public static <T> Answer<T> standing(Partition found, int known, Question<T> question) {
+    public static <T> CallResult<T> readInEpoch(Partition found, int known, Query<T> query) {
         PartitionView view = found.view();
         if (view == null) {
-            return Answer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, "it is not open");
+            return CallResult.failure(ErrorCode.NOT_LEADER_OR_FOLLOWER, "it is not open");
         }
-        EpochComparison standing = ReplicaRead.standing(view, known);
-        if (standing != EpochComparison.CURRENT || view.isCutOff()) {
-            return Answer.refused(
-                    standing == EpochComparison.FENCED
+        EpochComparison comparison = ReplicaRead.checkLeader(view, known);
+        if (comparison != EpochComparison.CURRENT || view.isIsolated()) {
+            return CallResult.failure(
+                    comparison == EpochComparison.FENCED
                             ? ErrorCode.FENCED_LEADER_EPOCH
                             : ErrorCode.NOT_LEADER_OR_FOLLOWER,
-                    "epoch " + known + " is " + standing);
+                    "epoch " + known + " is " + comparison);
         }
-        return question.of(view);
+        return query.of(view);
     }
 
     public int epochOf(TopicPartition partition) {
@@ -180,32 +180,34 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
 
     /** A broker's handling of a request for one of its partitions. */
     public interface Request<T> {
-        void run(BrokerLife broker, Partition partition, Consumer<Answer<T>> answer);
+        void run(
+                SimBrokerIncarnation broker, Partition partition, Consumer<CallResult<T>> response);
     }
 
-    public <T> CompletableFuture<Answer<T>> toLeader(TopicPartition partition, Request<T> request) {
+    public <T> CompletableFuture<CallResult<T>> toLeader(
+            TopicPartition partition, Request<T> request) {
         PartitionImage known = image.get().partition(partition.topic(), partition.partition());
         if (known == null || !known.hasLeader()) {
-            return calls.ask(0, null, ANSWER_MS, _ -> {});
+            return calls.call(0, null, RESPONSE_TIMEOUT_MS, _ -> {});
         }
-        BrokerLife broker = world.broker(known.leader()).life();
-        return calls.ask(
+        SimBrokerIncarnation broker = world.broker(known.leader()).incarnation();
+        return calls.call(
                 known.leader(),
                 broker == null ? null : broker.process(),
-                ANSWER_MS + 200,
-                answer -> {
+                RESPONSE_TIMEOUT_MS + 200,
+                response -> {
                     Partitions here = broker == null ? null : broker.partitions();
                     Partition found =
                             here == null
                                     ? null
                                     : here.find(partition.topic(), partition.partition());
                     if (broker == null || found == null) {
-                        answer.accept(
-                                Answer.refused(
-                                        new Rejected(
+                        response.accept(
+                                CallResult.failure(
+                                        new Rejection(
                                                 ErrorCode.NOT_LEADER_OR_FOLLOWER, "not here")));
                     } else {
-                        request.run(broker, found, answer);
+                        request.run(broker, found, response);
                     }
                 });
     }

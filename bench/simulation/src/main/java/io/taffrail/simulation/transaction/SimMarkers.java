@@ -2,7 +2,7 @@ package io.taffrail.simulation.transaction;
 
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransaction;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -43,28 +43,29 @@ final class SimMarkers implements TransactionMarkers {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Map<TopicPartition, ErrorCode>>>> write(
+    public CompletableFuture<CallResult<List<Map<TopicPartition, ErrorCode>>>> write(
             int nodeId, int slot, List<Marker> markers) {
-        List<Map<TopicPartition, ErrorCode>> refusals = new ArrayList<>();
+        List<Map<TopicPartition, ErrorCode>> rejections = new ArrayList<>();
         List<CompletableFuture<?>> written = new ArrayList<>();
         for (Marker marker : markers) {
-            var refused = new HashMap<TopicPartition, ErrorCode>();
-            refusals.add(refused);
+            var rejected = new HashMap<TopicPartition, ErrorCode>();
+            rejections.add(rejected);
             for (TopicPartition partition : marker.partitions()) {
                 written.add(
                         write(partition, marker)
-                                .thenAccept(answer -> {
-                                    if (answer instanceof Answer.Refused<?> no) {
-                                        refused.put(partition, no.rejected().reason());
+                                .thenAccept(response -> {
+                                    if (response instanceof CallResult.Failure<?> no) {
+                                        rejected.put(partition, no.rejected().reason());
                                     }
                                 }));
             }
         }
         return CompletableFuture.allOf(written.toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> Answer.of(refusals));
+                .thenApply(_ -> CallResult.of(rejections));
     }
 
-    private CompletableFuture<? extends Answer<?>> write(TopicPartition partition, Marker marker) {
+    private CompletableFuture<? extends CallResult<?>> write(
+            TopicPartition partition, Marker marker) {
         boolean isOfGroups = partition.topic().equals(CoordinatedTopics.CONSUMER_OFFSETS);
         if (isOfGroups
                 ? world.random().nextBoolean()
@@ -77,12 +78,13 @@ final class SimMarkers implements TransactionMarkers {
         return send(partition, marker, isOfGroups);
     }
 
-    private CompletableFuture<? extends Answer<?>> send(
+    private CompletableFuture<? extends CallResult<?>> send(
             TopicPartition partition, Marker marker, boolean isOfGroups) {
         return isOfGroups ? endOffsets(partition, marker) : append(partition, marker);
     }
 
-    private CompletableFuture<Answer<Boolean>> endOffsets(TopicPartition shard, Marker marker) {
+    private CompletableFuture<CallResult<Boolean>> endOffsets(
+            TopicPartition coordinatorPartition, Marker marker) {
         var end =
                 new EndTransaction(
                         marker.producer().id(),
@@ -90,16 +92,18 @@ final class SimMarkers implements TransactionMarkers {
                         marker.isEpochBumped(),
                         marker.isCommitted(),
                         marker.startMs());
-        return gateways.ask(
+        return gateways.call(
                 calls,
-                image.get().partition(shard.topic(), shard.partition()),
-                (gateway, answer) ->
+                image.get()
+                        .partition(coordinatorPartition.topic(), coordinatorPartition.partition()),
+                (gateway, response) ->
                         gateway.groups()
-                                .askShard(shard.partition(), end)
-                                .thenAccept(ended -> answer.accept(ended.map(_ -> true))));
+                                .submitToPartition(coordinatorPartition.partition(), end)
+                                .thenAccept(ended -> response.accept(ended.map(_ -> true))));
     }
 
-    private CompletableFuture<? extends Answer<?>> append(TopicPartition partition, Marker marker) {
+    private CompletableFuture<? extends CallResult<?>> append(
+            TopicPartition partition, Marker marker) {
         ByteBuffer batch =
                 new TransactionMarker(marker.isCommitted(), marker.coordinatorEpoch())
                         .batch(marker.producer().id(), marker.producer().epoch(), MARKER_MS);

@@ -1,17 +1,17 @@
 package io.taffrail.simulation.transaction;
 
 import io.taffrail.broker.partition.ProducerTransaction;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.api.TransactionPartitions.Verification;
-import io.taffrail.simulation.cluster.BrokerLife;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.SimWorld;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The transaction of a batch, which the receiving broker verifies with the coordinator. */
 public record SimTransaction(
-        SimWorld world, SimCoordinators gateways, BrokerLife broker, Claim claim)
+        SimWorld world, SimCoordinators gateways, SimBrokerIncarnation broker, Claim claim)
         implements ProducerTransaction {
 
     @Override
@@ -25,14 +25,14 @@ public record SimTransaction(
     }
 
     @Override
-    public CompletableFuture<Optional<Rejected>> confirm() {
+    public CompletableFuture<Optional<Rejection>> confirm() {
         var calls = new SimCalls(world, broker.id(), broker.process());
         return gateways.verify(calls, broker.link().image(), claim)
-                .thenApply(Verification::objection);
+                .thenApply(Verification::rejection);
     }
 
     @Override
-    public Rejected toClient(Rejected refusal) {
-        return refusal;
+    public Rejection toClient(Rejection rejection) {
+        return rejection;
     }
 }

@@ -6,19 +6,19 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
-import io.taffrail.simulation.cluster.BrokerLife;
+import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimWorld;
 import io.taffrail.simulation.transaction.TransactionLedger.Entry;
@@ -49,7 +49,7 @@ final class SimTransactionalProducer {
     private final SimWorld world;
     private final SimCoordinators gateways;
     private final String id;
-    private final boolean raisesEpoch;
+    private final boolean bumpsEpoch;
     private final int partitions;
     private final int timeoutMs;
     private final Random random;
@@ -71,21 +71,21 @@ final class SimTransactionalProducer {
     }
 
     /**
-     * @param raisesEpoch whether it uses transaction version 2
+     * @param bumpsEpoch whether it uses transaction version 2
      */
     SimTransactionalProducer(
             SimWorld world,
             SimCoordinators gateways,
             int address,
             String id,
-            boolean raisesEpoch,
+            boolean bumpsEpoch,
             int partitions,
             Random random,
             TransactionLedger ledger) {
         this.world = world;
         this.gateways = gateways;
         this.id = id;
-        this.raisesEpoch = raisesEpoch;
+        this.bumpsEpoch = bumpsEpoch;
         this.partitions = partitions;
         this.timeoutMs = 1_000 + random.nextInt(4_000);
         this.random = random;
@@ -111,27 +111,29 @@ final class SimTransactionalProducer {
 
     /** The metadata of a random broker, which may be stale. */
     private MetadataImage image() {
-        BrokerLife asked = world.brokers().get(random.nextInt(world.brokers().size())).life();
-        return asked == null ? MetadataImage.EMPTY : asked.link().image();
+        SimBrokerIncarnation broker =
+                world.brokers().get(random.nextInt(world.brokers().size())).incarnation();
+        return broker == null ? MetadataImage.EMPTY : broker.link().image();
     }
 
     private void begin() {
-        insist(
+        sendWithRetries(
                 () -> true,
                 () ->
-                        gateways.ask(
+                        gateways.call(
                                 calls,
-                                shard(),
-                                (gateway, answer) ->
+                                coordinatorPartition(),
+                                (gateway, response) ->
                                         gateway.ids()
-                                                .ask(free -> new Begin(id, timeoutMs, null, free))
-                                                .thenAccept(answer)),
+                                                .submit(free ->
+                                                        new Begin(id, timeoutMs, null, free))
+                                                .thenAccept(response)),
                 this::identified,
                 _ -> later(this::begin));
     }
 
-    private @Nullable PartitionImage shard() {
-        return CoordinatorShards.shardOfTransaction(id, image());
+    private @Nullable PartitionImage coordinatorPartition() {
+        return CoordinatorPartitioner.partitionOfTransaction(id, image());
     }
 
     private void identified(ProducerIdentity next) {
@@ -157,22 +159,22 @@ final class SimTransactionalProducer {
                         .filter(p -> p == 0 || random.nextBoolean())
                         .boxed()
                         .toList();
-        if (raisesEpoch) {
+        if (bumpsEpoch) {
             write(open, chosen);
         } else {
             List<TopicPartition> all =
                     chosen.stream().map(p -> new TopicPartition(TOPIC, p)).toList();
-            ask(
+            sendInTransaction(
                     open,
                     () ->
-                            gateways.<Boolean>ask(
+                            gateways.<Boolean>call(
                                     calls,
-                                    shard(),
-                                    (gateway, answer) ->
+                                    coordinatorPartition(),
+                                    (gateway, response) ->
                                             gateway.transactions()
-                                                    .ask(new Add(id, identity, all))
+                                                    .submit(new Add(id, identity, all))
                                                     .thenAccept(done ->
-                                                            answer.accept(done.map(_ -> true)))),
+                                                            response.accept(done.map(_ -> true)))),
                     () -> write(open, chosen));
         }
     }
@@ -184,10 +186,11 @@ final class SimTransactionalProducer {
             for (int i = random.nextInt(4) == 0 ? 2 : 1; i > 0; i--) {
                 open.missing++;
                 ByteBuffer batch = batch(open.entry, partition);
-                ask(open, () -> append(partition, batch), () -> onAnswered(open, hasOffset));
+                sendInTransaction(
+                        open, () -> append(partition, batch), () -> onResponse(open, hasOffset));
             }
         }
-        onAnswered(open, hasOffset);
+        onResponse(open, hasOffset);
     }
 
     private ByteBuffer batch(Entry entry, int partition) {
@@ -203,9 +206,9 @@ final class SimTransactionalProducer {
         return ByteBuffer.allocate(built.remaining()).put(built).flip();
     }
 
-    private CompletableFuture<? extends Answer<?>> append(int partition, ByteBuffer batch) {
+    private CompletableFuture<? extends CallResult<?>> append(int partition, ByteBuffer batch) {
         Claim claim = claim(TOPIC, partition);
-        if (raisesEpoch && random.nextInt(20) == 0) {
+        if (bumpsEpoch && random.nextInt(20) == 0) {
             // An abandoned connection may still deliver the request. With transaction version 1,
             // the next transaction would include it, as it would in Kafka.
             world.scheduler()
@@ -214,7 +217,7 @@ final class SimTransactionalProducer {
         return send(partition, batch, claim);
     }
 
-    private CompletableFuture<? extends Answer<?>> send(
+    private CompletableFuture<? extends CallResult<?>> send(
             int partition, ByteBuffer batch, Claim claim) {
         return leaders.append(
                 new TopicPartition(TOPIC, partition),
@@ -224,10 +227,10 @@ final class SimTransactionalProducer {
     }
 
     private Claim claim(String topic, int partition) {
-        return new Claim(id, identity.id(), identity.epoch(), topic, partition, raisesEpoch);
+        return new Claim(id, identity.id(), identity.epoch(), topic, partition, bumpsEpoch);
     }
 
-    private void onAnswered(Open open, boolean hasOffset) {
+    private void onResponse(Open open, boolean hasOffset) {
         open.missing--;
         if (open.missing > 0 || open.isOver) {
             return;
@@ -245,33 +248,36 @@ final class SimTransactionalProducer {
         var commit =
                 new Commit(id, "", null, -1, -1, ErrorCode.ILLEGAL_GENERATION, List.of(offset));
         Runnable next = () -> end(open, random.nextInt(4) > 0);
-        if (raisesEpoch) {
-            ask(open, () -> commitOffset(commit), next);
+        if (bumpsEpoch) {
+            sendInTransaction(open, () -> commitOffset(commit), next);
         } else {
-            ask(open, this::addGroup, () -> ask(open, () -> commitOffset(commit), next));
+            sendInTransaction(
+                    open,
+                    this::addGroup,
+                    () -> sendInTransaction(open, () -> commitOffset(commit), next));
         }
     }
 
-    private CompletableFuture<? extends Answer<?>> addGroup() {
-        var shard = new TopicPartition(CoordinatedTopics.CONSUMER_OFFSETS, 0);
-        return gateways.<Boolean>ask(
+    private CompletableFuture<? extends CallResult<?>> addGroup() {
+        var offsetsPartition = new TopicPartition(CoordinatedTopics.CONSUMER_OFFSETS, 0);
+        return gateways.<Boolean>call(
                 calls,
-                shard(),
-                (gateway, answer) ->
+                coordinatorPartition(),
+                (gateway, response) ->
                         gateway.transactions()
-                                .ask(new Add(id, identity, List.of(shard)))
-                                .thenAccept(done -> answer.accept(done.map(_ -> true))));
+                                .submit(new Add(id, identity, List.of(offsetsPartition)))
+                                .thenAccept(done -> response.accept(done.map(_ -> true))));
     }
 
-    private CompletableFuture<? extends Answer<?>> commitOffset(Commit commit) {
+    private CompletableFuture<? extends CallResult<?>> commitOffset(Commit commit) {
         Claim claim = claim(CoordinatedTopics.CONSUMER_OFFSETS, 0);
-        return gateways.<Boolean>ask(
+        return gateways.<Boolean>call(
                 calls,
-                CoordinatorShards.shardOf(id, image()),
-                (gateway, answer) ->
+                CoordinatorPartitioner.partitionOf(id, image()),
+                (gateway, response) ->
                         gateway.commits()
                                 .commit(commit, claim)
-                                .thenAccept(done -> answer.accept(done.map(_ -> true))));
+                                .thenAccept(done -> response.accept(done.map(_ -> true))));
     }
 
     private void end(Open open, boolean isCommitted) {
@@ -279,23 +285,23 @@ final class SimTransactionalProducer {
         open.entry.outcome(isCommitted ? Outcome.UNKNOWN : Outcome.NOT_COMMITTED);
         ProducerIdentity ended = identity;
         boolean awaitsMarkers = random.nextBoolean();
-        insist(
+        sendWithRetries(
                 () -> true,
                 () ->
-                        gateways.<ProducerIdentity>ask(
+                        gateways.<ProducerIdentity>call(
                                 calls,
-                                shard(),
-                                (gateway, answer) ->
+                                coordinatorPartition(),
+                                (gateway, response) ->
                                         gateway.ids()
-                                                .ask(free ->
+                                                .submit(free ->
                                                         new End(
                                                                 id,
                                                                 ended,
                                                                 isCommitted,
-                                                                raisesEpoch,
+                                                                bumpsEpoch,
                                                                 awaitsMarkers,
                                                                 free))
-                                                .thenAccept(answer)),
+                                                .thenAccept(response)),
                 next -> {
                     if (isCommitted) {
                         open.entry.outcome(Outcome.COMMITTED);
@@ -313,11 +319,13 @@ final class SimTransactionalProducer {
     }
 
     /** Sends a request of an open transaction, and ends the transaction if it is rejected. */
-    private void ask(
-            Open open, Supplier<CompletableFuture<? extends Answer<?>>> request, Runnable next) {
-        insist(
+    private void sendInTransaction(
+            Open open,
+            Supplier<CompletableFuture<? extends CallResult<?>>> request,
+            Runnable next) {
+        sendWithRetries(
                 () -> !open.isOver,
-                () -> request.get().thenApply(answer -> answer.map(Objects::requireNonNull)),
+                () -> request.get().thenApply(response -> response.map(Objects::requireNonNull)),
                 _ -> {
                     if (!open.isOver) {
                         next.run();
@@ -325,7 +333,7 @@ final class SimTransactionalProducer {
                 },
                 _ -> {
                     if (!open.isOver) {
-                        if (raisesEpoch) {
+                        if (bumpsEpoch) {
                             end(open, false);
                         } else {
                             // The sequence numbers have a gap, so a new epoch is needed anyway.
@@ -337,30 +345,31 @@ final class SimTransactionalProducer {
     }
 
     /** Retries the request until it succeeds or fails with a fatal error. */
-    private <T> void insist(
+    private <T> void sendWithRetries(
             Supplier<Boolean> isWanted,
-            Supplier<CompletableFuture<Answer<T>>> request,
-            Consumer<T> onGiven,
-            Consumer<Rejected> onRefused) {
+            Supplier<CompletableFuture<CallResult<T>>> request,
+            Consumer<T> onSuccess,
+            Consumer<Rejection> onRejected) {
         if (!isWanted.get()) {
             return;
         }
         request.get()
-                .thenAccept(answer -> {
-                    switch (answer) {
-                        case Answer.Given<T> given -> onGiven.accept(given.value());
-                        case Answer.Refused<T> refused -> {
-                            if (isFinal(refused.rejected().reason())) {
-                                onRefused.accept(refused.rejected());
+                .thenAccept(response -> {
+                    switch (response) {
+                        case CallResult.Success<T> given -> onSuccess.accept(given.value());
+                        case CallResult.Failure<T> rejected -> {
+                            if (isFatal(rejected.rejected().reason())) {
+                                onRejected.accept(rejected.rejected());
                             } else {
-                                later(() -> insist(isWanted, request, onGiven, onRefused));
+                                later(() ->
+                                        sendWithRetries(isWanted, request, onSuccess, onRejected));
                             }
                         }
                     }
                 });
     }
 
-    private static boolean isFinal(ErrorCode reason) {
+    private static boolean isFatal(ErrorCode reason) {
         return switch (reason) {
             case PRODUCER_FENCED,
                     INVALID_PRODUCER_EPOCH,

@@ -4,15 +4,15 @@ import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.simulation.cluster.ClusterChecker;
-import io.taffrail.simulation.cluster.Faults;
 import io.taffrail.simulation.cluster.SimBroker;
 import io.taffrail.simulation.cluster.SimControllers;
+import io.taffrail.simulation.cluster.SimFaults;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.cluster.SimWorld;
@@ -42,13 +42,13 @@ public final class TransactionSimulation {
     private static final long READ_NS = 10 * MS;
 
     /** The cluster simulation covers the permanent loss of a replica or its records. */
-    private static final Set<Faults.Kind> EXCLUDED =
-            Set.of(Faults.Kind.WIPE, Faults.Kind.ROT, Faults.Kind.DISK_FAILS);
+    private static final Set<SimFaults.Kind> EXCLUDED =
+            Set.of(SimFaults.Kind.WIPE, SimFaults.Kind.ROT, SimFaults.Kind.DISK_FAILS);
 
     private final Random random;
     private final SimScheduler scheduler;
     private final SimWorld world;
-    private final Faults faults;
+    private final SimFaults faults;
     private final SimCoordinators gateways = new SimCoordinators();
     private final TransactionLedger ledger = new TransactionLedger();
     private final List<CommittedReader> readers = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class TransactionSimulation {
         ids = 1 + random.nextInt(3);
         world = SimWorld.of(random, BROKERS, new ClusterChecker(BROKERS, 0, 1), false);
         scheduler = world.scheduler();
-        faults = new Faults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
+        faults = new SimFaults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
         for (int p = 0; p < partitions; p++) {
             readers.add(new CommittedReader(SimTransactionalProducer.TOPIC, p, ledger));
         }
@@ -79,17 +79,17 @@ public final class TransactionSimulation {
         for (int i = 0; i < ids; i++) {
             startProducer(i);
         }
-        readOn();
+        readPeriodically();
         watchOffsets();
         long endNs = scheduler.nowNs() + (1_000 + random.nextInt(6_000)) * MS;
-        strikeOn(endNs, 100 + random.nextInt(1_500));
+        injectFaultsUntil(endNs, 100 + random.nextInt(1_500));
         while (scheduler.nowNs() < endNs) {
             step();
         }
         return settle();
     }
 
-    /** The process that is killed in {@link #runWithOneDeath}. */
+    /** The process that is killed in {@link #runWithOneKill}. */
     public enum Victim {
         COORDINATOR,
         LEADER,
@@ -98,14 +98,15 @@ public final class TransactionSimulation {
 
     /**
      * Runs one client in a cluster whose only fault is one killed process.
+     *
      * @param atStep counted from the start of the transactions; nothing is killed if it is beyond
-     * the end of the second one
+     *     the end of the second one
      * @return false if there was no such step
      */
-    public boolean runWithOneDeath(Victim victim, long atStep) {
+    public boolean runWithOneKill(Victim victim, long atStep) {
         begin();
         startProducer(0);
-        readOn();
+        readPeriodically();
         long first = events;
         while (events < first + atStep && ledger.count() < 3) {
             step();
@@ -122,8 +123,12 @@ public final class TransactionSimulation {
         var image = world.controllers().image();
         switch (victim) {
             case COORDINATOR -> {
-                PartitionImage shard = CoordinatorShards.shardOfTransaction("id-0", image);
-                SimCoordinator owner = shard == null ? null : gateways.find(shard.coordinator());
+                PartitionImage coordinatorPartition =
+                        CoordinatorPartitioner.partitionOfTransaction("id-0", image);
+                SimCoordinator owner =
+                        coordinatorPartition == null
+                                ? null
+                                : gateways.find(coordinatorPartition.coordinator());
                 if (owner != null) {
                     owner.crash();
                 }
@@ -144,10 +149,10 @@ public final class TransactionSimulation {
     /** Ends all faults, stops the clients and runs the final check. */
     private Tally settle() {
         faults.heal();
-        gateways.all().forEach(each -> each.life().process().resume());
+        gateways.all().forEach(each -> each.incarnation().process().resume());
         producers.forEach(each -> each.process().resume());
         producers.forEach(SimTransactionalProducer::stop);
-        await("all transactions to end", HEAL_MS_MAX, this::isAtRest);
+        await("all transactions to end", HEAL_MS_MAX, this::hasConverged);
         ledger.check(committedOffsets());
         return new Tally(ledger.count(), ledger.committedCount());
     }
@@ -200,26 +205,26 @@ public final class TransactionSimulation {
                         ledger));
     }
 
-    private void readOn() {
+    private void readPeriodically() {
         readers.forEach(each -> each.read(world.brokers()));
-        scheduler.after(READ_NS, this::readOn);
+        scheduler.after(READ_NS, this::readPeriodically);
     }
 
-    private void strikeOn(long untilNs, long everyMs) {
+    private void injectFaultsUntil(long untilNs, long everyMs) {
         scheduler.after(
                 1 + random.nextLong(2 * everyMs * MS),
                 () -> {
                     if (scheduler.nowNs() < untilNs) {
-                        strike();
-                        strikeOn(untilNs, everyMs);
+                        injectFault();
+                        injectFaultsUntil(untilNs, everyMs);
                     }
                 });
     }
 
-    private void strike() {
+    private void injectFault() {
         switch (random.nextInt(8)) {
             case 0 -> gateways.all().get(random.nextInt(GATEWAYS)).crash();
-            case 1 -> pause(gateways.all().get(random.nextInt(GATEWAYS)).life().process());
+            case 1 -> pause(gateways.all().get(random.nextInt(GATEWAYS)).incarnation().process());
             case 2 -> {
                 // Another client starts while this one is paused or dead.
                 int index = random.nextInt(producers.size());
@@ -232,7 +237,7 @@ public final class TransactionSimulation {
                 startProducer(random.nextInt(ids));
             }
             case 3, 4 -> disturbLinks();
-            default -> faults.strike();
+            default -> faults.inject();
         }
     }
 
@@ -255,22 +260,22 @@ public final class TransactionSimulation {
             if (isDelayed) {
                 world.network().stall(gateway, peer, durationNs);
             } else {
-                cut(gateway, peer, durationNs);
+                disconnect(gateway, peer, durationNs);
             }
         }
         if (isDelayed) {
-            cut(gateway, SimControllers.ID, durationNs);
+            disconnect(gateway, SimControllers.ID, durationNs);
         }
     }
 
-    private void cut(int one, int other, long durationNs) {
-        world.network().cut(one, other);
-        world.network().cut(other, one);
+    private void disconnect(int one, int other, long durationNs) {
+        world.network().disconnect(one, other);
+        world.network().disconnect(other, one);
         scheduler.after(
                 durationNs,
                 () -> {
-                    world.network().join(one, other);
-                    world.network().join(other, one);
+                    world.network().reconnect(one, other);
+                    world.network().reconnect(other, one);
                 });
     }
 
@@ -278,9 +283,9 @@ public final class TransactionSimulation {
     private void watchOffsets() {
         var request = new Fetch("id-" + random.nextInt(ids), null, -1, null);
         for (SimCoordinator gateway : gateways.all()) {
-            gateway.life()
+            gateway.incarnation()
                     .groups()
-                    .ask(request)
+                    .route(request)
                     .thenAccept(response ->
                             scheduler.after(
                                     1,
@@ -303,7 +308,7 @@ public final class TransactionSimulation {
         scheduler.after(1 + random.nextLong(4_000 * MS), process::resume);
     }
 
-    private boolean isAtRest() {
+    private boolean hasConverged() {
         return producers.stream().allMatch(SimTransactionalProducer::isDone)
                 && readers.stream().allMatch(CommittedReader::isAtEnd)
                 && !committedOffsets().containsValue(OPEN);
@@ -317,19 +322,22 @@ public final class TransactionSimulation {
      */
     private Map<String, Long> committedOffsets() {
         Map<String, Long> offsets = new HashMap<>();
-        PartitionImage shard =
+        PartitionImage coordinatorPartition =
                 world.controllers().image().partition(CoordinatedTopics.CONSUMER_OFFSETS, 0);
-        SimCoordinator owner = shard == null ? null : gateways.find(shard.coordinator());
+        SimCoordinator owner =
+                coordinatorPartition == null
+                        ? null
+                        : gateways.find(coordinatorPartition.coordinator());
         for (int i = 0; i < ids; i++) {
             String group = "id-" + i;
-            var asked =
+            var request =
                     new Fetch(
                             group,
                             null,
                             -1,
                             List.of(new TopicPartition(SimTransactionalProducer.TOPIC, 0)));
-            Answer<List<Found>> answer = owner == null ? null : ask(owner, asked);
-            if (answer instanceof Answer.Given<List<Found>> given) {
+            CallResult<List<Found>> response = owner == null ? null : fetchOffsets(owner, request);
+            if (response instanceof CallResult.Success<List<Found>> given) {
                 Found found = given.value().getFirst();
                 if (found.isOpen()) {
                     offsets.put(group, OPEN);
@@ -343,19 +351,19 @@ public final class TransactionSimulation {
         return offsets;
     }
 
-    private Answer<List<Found>> ask(SimCoordinator owner, Fetch asked) {
-        var answer = owner.life().groups().ask(asked);
+    private CallResult<List<Found>> fetchOffsets(SimCoordinator owner, Fetch request) {
+        var response = owner.incarnation().groups().route(request);
         long untilNs = scheduler.nowNs() + 2_000 * MS;
-        while (!answer.isDone() && scheduler.nowNs() < untilNs) {
+        while (!response.isDone() && scheduler.nowNs() < untilNs) {
             step();
         }
-        return answer.getNow(null);
+        return response.getNow(null);
     }
 
     /** Runs until the condition holds, and fails after the timeout. */
-    private void await(String what, long timeoutMs, BooleanSupplier isSo) {
+    private void await(String what, long timeoutMs, BooleanSupplier condition) {
         long untilNs = scheduler.nowNs() + timeoutMs * MS;
-        for (int i = 0; i % 200 != 0 || !isSo.getAsBoolean(); i++) {
+        for (int i = 0; i % 200 != 0 || !condition.getAsBoolean(); i++) {
             if (scheduler.nowNs() > untilNs) {
                 throw new Violation(
                         "waited %d ms in vain for %s: %s, %s", timeoutMs, what, producers, readers);

@@ -194,7 +194,7 @@ class QueueScenarioTest {
         world.scheduler().after(ns, () -> isOver[0] = true);
         while (!isOver[0]) {
             world.scheduler().step();
-            world.checker().look(world.brokers());
+            world.checker().check(world.brokers());
         }
     }
 }

@@ -33,7 +33,7 @@ class SimNetworkTest {
     @Test
     void aNetworkPartitionBlocksOneDirectionIncludingMessagesInFlight() {
         send(1, 2, 1);
-        network.cut(1, 2);
+        network.disconnect(1, 2);
         send(1, 2, 2);
         send(2, 1, 3);
         runAll();
@@ -46,7 +46,7 @@ class SimNetworkTest {
 
     @Test
     void someMessagesAreLostAndTheOthersStayInOrder() {
-        network.lose(0.5);
+        network.lossProbability(0.5);
         IntStream.range(0, 50).forEach(number -> send(1, 2, number));
         runAll();
         assertThat(arrived).hasSizeBetween(10, 40).isSorted();

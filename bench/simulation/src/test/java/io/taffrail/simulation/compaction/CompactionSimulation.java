@@ -96,8 +96,7 @@ public final class CompactionSimulation {
         hasTransactions = !hasCuts && random.nextBoolean();
         boolean hasRetention = random.nextInt(4) == 0;
         config =
-                LogConfig.DEFAULT
-                        .change()
+                LogConfig.DEFAULT.toBuilder()
                         .segmentBytes(800 + random.nextInt(4000))
                         .indexIntervalBytes(100 + random.nextInt(500))
                         .fileDeleteDelayMs(random.nextInt(3) * 10_000L)
@@ -105,7 +104,7 @@ public final class CompactionSimulation {
                         .isDeleted(hasRetention)
                         .retentionMs(hasRetention ? 500_000 : -1)
                         .compaction(rules)
-                        .done();
+                        .build();
         model = new TableModel(rules);
         producers = new KeyedProducers(random, hasTransactions);
         disk.nowMs(nowMs);
@@ -368,7 +367,7 @@ public final class CompactionSimulation {
         crash();
         producers.endAll(log, leaderEpoch, nowMs);
         var atOnce = new CompactionRules(0, 0, 1, rules.tombstoneMs());
-        log.configure(config.change().isDeleted(false).compaction(atOnce).done());
+        log.configure(config.toBuilder().isDeleted(false).compaction(atOnce).build());
         model.goBy(atOnce);
         compactWhole();
         long dated = compactWhole();

@@ -6,7 +6,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.log.PartitionLog;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.simulation.disk.SimDisk;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class FollowerCopy {
         for (ByteBuffer batches : Rows.replicated(leader.view(), 3000)) {
             var result = copy.appendAsFollower(batches, nowMs);
             require(
-                    !(result instanceof Refused),
+                    !(result instanceof Rejected),
                     "a follower refuses what its leader has: " + result);
         }
         require(

@@ -106,7 +106,7 @@ final class Rows {
         try (var reader = new BatchReader(BYTES_MAX, BYTES_MAX)) {
             for (int at = 0; at < batches.limit(); at += reader.header().sizeInBytes()) {
                 reader.open(batches, at);
-                boolean isShown = filter.shows(batches, at);
+                boolean isShown = filter.isVisible(batches, at);
                 while (reader.next()) {
                     if (isShown && reader.offset() >= from) {
                         rows.add(row(reader));

@@ -46,6 +46,7 @@ final class TableModel {
 
     /**
      * Verifies the records that a reader gets.
+     *
      * @param shown which records are committed
      * @param stopOffset where the reader had to stop
      * @param closedOffset the base offset of the active segment, which loses no records

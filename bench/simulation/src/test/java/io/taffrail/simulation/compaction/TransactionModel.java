@@ -25,9 +25,10 @@ final class TransactionModel {
 
     /**
      * What read_committed consumers may see.
+     *
      * @param stableOffset the earliest offset at which they stop
      * @param stableOffsetMax the latest offset at which they stop; it is later only if the first
-     * records of an open transaction were deleted
+     *     records of an open transaction were deleted
      * @param abortedOffsets the offsets of records that they never see
      */
     record Standing(long stableOffset, long stableOffsetMax, Set<Long> abortedOffsets) {

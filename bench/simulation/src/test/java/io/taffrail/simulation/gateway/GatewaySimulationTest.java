@@ -39,12 +39,12 @@ class GatewaySimulationTest {
         "a sequence is reused after an unknown outcome, kernel.fault.ErrorCode, mayHaveAppended, NOTHING",
         "an invalid record fails its whole batch, kernel.fault.ErrorCode, isInvalidBatch, NOTHING",
         "an empty fetch means that there is no record, gateway.link.ReadCursor, isAtEnd, TRUE",
-        "keys are forgotten in a restart, gateway.idempotency.KeyShard, load, NOTHING",
-        "a table responds before it has read the log, gateway.table.TopicTable, endOf, NOTHING",
+        "keys are forgotten in a restart, gateway.idempotency.IdempotencyPartition, load, NOTHING",
+        "a table responds before it has read the log, gateway.table.CompactedTopicTable, endOf, NOTHING",
         "a number overwrites the text with its bytes, gateway.filter.KeyBytes, isText, NOTHING",
         "a table with many keys is rejected, gateway.table.LatestRecords, grow, NOTHING",
         "the leader ignores a condition, broker.api.AppendIfHandler, isUnchanged, TRUE",
-        "a retry fails on its own record, broker.api.AppendIfHandler, hasAlready, NOTHING",
+        "a retry fails on its own record, broker.api.AppendIfHandler, isDuplicate, NOTHING",
     })
     @Tag("slow")
     void findsAPlantedBug(String what, String className, String method, Behaviour behaviour)

@@ -2,12 +2,12 @@ package io.taffrail.simulation.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.simulation.cluster.SimLoop;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimScheduler;
@@ -36,16 +36,17 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     private Predicate<Heartbeat> isGroupGone = heartbeat -> false;
 
     @Override
-    public CompletableFuture<Answer<Beat>> heartbeat(Heartbeat heartbeat) {
+    public CompletableFuture<CallResult<HeartbeatResponse>> heartbeat(Heartbeat heartbeat) {
         heartbeats.add(heartbeat);
         if (isGroupGone.test(heartbeat)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "group billing does not exist"));
+                    CallResult.failure(
+                            ErrorCode.GROUP_ID_NOT_FOUND, "group billing does not exist"));
         }
         boolean isTold = heartbeat.owned() != null || !told.equals(assigned);
         told = assigned;
         return CompletableFuture.completedFuture(
-                Answer.of(new Beat(1, INTERVAL_MS, isTold ? assigned : null)));
+                CallResult.of(new HeartbeatResponse(1, INTERVAL_MS, isTold ? assigned : null)));
     }
 
     @Test
@@ -148,12 +149,12 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     }
 
     @Override
-    public void onFailed(Rejected why) {
+    public void onFailed(Rejection why) {
         heard.add("failed " + why);
     }
 
     @Override
-    public CompletableFuture<Answer<Committed>> commit(
+    public CompletableFuture<CallResult<Committed>> commit(
             String group,
             String memberId,
             int memberEpoch,
@@ -163,7 +164,7 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     }
 
     @Override
-    public CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
+    public CompletableFuture<CallResult<Map<TopicPartition, Position>>> positions(
             String group, List<TopicPartition> partitions) {
         throw new AssertionError("nobody asks");
     }

@@ -15,10 +15,10 @@ class GroupPlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "what a log says is passed over, coordinator.ShardLoad, onRecord, NOTHING",
+        "what a log says is passed over, coordinator.CoordinatorLoader, onRecord, NOTHING",
         "an isolated gateway keeps its members, coordinator.Ownership, check, NOTHING",
-        "an earlier write confirms an offset, coordinator.ShardWrites, isLastBatchInFlight, NOTHING",
-        "timers are not set, coordinator.ShardTimers, schedule, NOTHING",
+        "an earlier write confirms an offset, coordinator.CoordinatorLogWriter, isLastBatchInFlight, NOTHING",
+        "timers are not set, coordinator.CoordinatorTimers, schedule, NOTHING",
         "commits of the overtaken are taken, coordinator.group.offsets.CommitChecks, judge, NOTHING",
         "sessions never end, coordinator.group.consumer.MemberTimeouts, expire, NOTHING",
         "a partition is given before it is free, coordinator.group.consumer.PartitionOwners, isFreeFor, TRUE",
@@ -40,9 +40,9 @@ class GroupPlantedBugsTest {
     @ParameterizedTest(name = "{0}")
     @Tag("swarm")
     @CsvSource({
-        "offsets are told without asking the log, coordinator.ShardWrites, isIdle, NOTHING",
+        "offsets are told without asking the log, coordinator.CoordinatorLogWriter, isIdle, NOTHING",
         "what was sent before a stint is taken, coordinator.OwnershipPeriod, mayBeOvertaken, NOTHING",
-        "a gateway goes on as in its earlier run, coordinator.ShardRuntime, isOfThisRun, TRUE",
+        "a gateway goes on as in its earlier run, coordinator.CoordinatorRuntime, isOfThisRun, TRUE",
     })
     void isFoundBySome(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {

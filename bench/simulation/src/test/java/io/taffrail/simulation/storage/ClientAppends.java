@@ -6,7 +6,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,12 +53,12 @@ final class ClientAppends {
         int segmentsBefore = stage.view().segmentCount();
         AppendResult[] results =
                 stage.log().appendAll(requests, stage.leaderEpoch(), stage.nowMs());
-        boolean isRefused = false;
+        boolean isRejected = false;
         for (int i = 0; i < count; i++) {
-            isRefused |= results[i] instanceof Refused;
+            isRejected |= results[i] instanceof Rejected;
             settle(results[i], requests.get(i).batches());
         }
-        if (isRefused) {
+        if (isRejected) {
             producers.recall(model);
         } else if (stage.has(Mark.DISK_FULL)) {
             stage.mark(Mark.APPEND_AFTER_FULL);
@@ -77,14 +77,14 @@ final class ClientAppends {
                         "appended at " + appended.firstOffset() + ", not at " + model.end());
                 model.append(batch, stage.view().logStartOffset());
             }
-            case Refused refused -> {
-                ErrorCode reason = refused.rejected().reason();
+            case Rejected rejected -> {
+                ErrorCode reason = rejected.rejected().reason();
                 boolean isFollowUp = reason == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
                 require(
                         stage.hasFailed()
                                 || stage.isDiskFull()
                                         && (reason == ErrorCode.KAFKA_STORAGE_ERROR || isFollowUp),
-                        "refused on a healthy disk: " + refused);
+                        "refused on a healthy disk: " + rejected);
                 if (!stage.hasFailed()) {
                     stage.mark(Mark.DISK_FULL);
                 }

@@ -90,7 +90,7 @@ final class CommittedBatches {
             var filter = new AbortedFilter(view.abortedIn(slice, stop));
             for (int at = 0; at < bytes.limit(); at += header.sizeInBytes()) {
                 header.wrap(bytes, at);
-                if (filter.shows(bytes, at)) {
+                if (filter.isVisible(bytes, at)) {
                     shown.add(header.baseOffset());
                 }
                 next = header.nextOffset();

@@ -69,7 +69,7 @@ final class Crashes {
         loseAFile();
         long endBefore = model.end();
         reopen();
-        if (stage.log().recoveryReport().bytesCut() > 0) {
+        if (stage.log().recoveryReport().bytesTruncated() > 0) {
             stage.mark(Mark.TORN_TAIL_CUT);
         }
         long end = stage.view().endOffset();

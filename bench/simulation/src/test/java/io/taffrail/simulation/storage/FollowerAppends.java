@@ -3,7 +3,7 @@ package io.taffrail.simulation.storage;
 import static io.taffrail.simulation.cluster.Violation.require;
 
 import io.taffrail.broker.storage.validation.AppendResult;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
@@ -32,7 +32,7 @@ final class FollowerAppends {
         if (stage.hasFailed()) {
             return;
         }
-        offerWhatItMustRefuse();
+        offerWhatItMustReject();
         if (random.nextInt(5) == 0) {
             stage.electLeader();
         }
@@ -50,8 +50,8 @@ final class FollowerAppends {
             }
         }
         require(end == model.end(), "a follower's log ends at " + end + ", not at " + model.end());
-        if (result instanceof Refused refused) {
-            require(stage.isDiskFull() || stage.hasFailed(), "a follower was refused: " + refused);
+        if (result instanceof Rejected rejected) {
+            require(stage.isDiskFull() || stage.hasFailed(), "a follower was refused: " + rejected);
         } else {
             require(batches.isEmpty() || end > lastOf(batches), "nothing was taken");
             stage.mark(Mark.FOLLOWED);
@@ -94,7 +94,7 @@ final class FollowerAppends {
     }
 
     /** Offers a batch that the log already has, or bytes that were corrupted in transit. */
-    private void offerWhatItMustRefuse() {
+    private void offerWhatItMustReject() {
         if (model.isEmpty()) {
             return;
         }
@@ -107,7 +107,7 @@ final class FollowerAppends {
         AppendResult result = stage.log().appendAsFollower(ByteBuffer.wrap(bytes), stage.nowMs());
         ErrorCode expected = isDamaged ? ErrorCode.CORRUPT_MESSAGE : ErrorCode.OFFSET_OUT_OF_RANGE;
         require(
-                result instanceof Refused refused && refused.rejected().reason() == expected,
+                result instanceof Rejected rejected && rejected.rejected().reason() == expected,
                 "a follower was given what it must refuse, and said " + result);
         require(stage.view().endOffset() == end, "a follower took what it refused");
     }

@@ -17,7 +17,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
@@ -74,7 +74,7 @@ class FreeSpaceTest {
         fillWithOrders();
 
         assertThat(disk.usableBytes(ROOT)).isBetween(60L << 10, 64L << 10);
-        assertThat(((Refused) append(orders, batch())).rejected().message())
+        assertThat(((Rejected) append(orders, batch())).rejected().message())
                 .contains("is full", "disk-free-bytes-min is 65536");
         assertThat(open("copied").appendAsFollower(batch(), NOW_MS)).isInstanceOf(Appended.class);
         assertThat(append(open("__consumer_offsets"), batch())).isInstanceOf(Appended.class);
@@ -165,7 +165,7 @@ class FreeSpaceTest {
     void aRejectedFirstRecordLeavesTheDirectoryOnline() {
         disk.shortagePercent(100);
 
-        assertThat(append(orders, batch())).isInstanceOf(Refused.class);
+        assertThat(append(orders, batch())).isInstanceOf(Rejected.class);
         assertThatThrownBy(this::sync).isInstanceOf(DiskFullException.class);
 
         assertThat(directory.isOffline()).isFalse();
@@ -175,11 +175,11 @@ class FreeSpaceTest {
     void aProducersSecondBatchDoesNotOvertakeItsRejectedFirst() throws IOException {
         fillWithOtherData();
         directory.volume().refreshSpace();
-        assertThat(append(orders, sequenced(0))).isInstanceOf(Refused.class);
+        assertThat(append(orders, sequenced(0))).isInstanceOf(Rejected.class);
         disk.delete(FILLER);
         directory.volume().refreshSpace();
 
-        assertThat(append(orders, sequenced(1))).isInstanceOf(Refused.class);
+        assertThat(append(orders, sequenced(1))).isInstanceOf(Rejected.class);
         append(orders, sequenced(0));
         append(orders, sequenced(1));
         assertThat(orders.view().endOffset()).isEqualTo(2);

@@ -182,7 +182,7 @@ class JournalTest {
     void aFileThatIsReusedWhileItIsSettledKeepsItsNewFrames() throws IOException {
         commit(orders, FRAMES_OF_A_FILE);
         commit(payments, 1);
-        assertThat(directory.journal().isToBeSettled()).isTrue();
+        assertThat(directory.journal().needsSettling()).isTrue();
         disk.duringNextSync(() -> {
             commit(payments, 2 * FRAMES_OF_A_FILE - 1);
             commit(orders, FRAMES_OF_A_FILE);

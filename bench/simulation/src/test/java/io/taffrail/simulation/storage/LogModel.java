@@ -114,6 +114,7 @@ final class LogModel {
 
     /**
      * Removes the batches beyond an offset, so that they can be reloaded from the log.
+     *
      * @return all batches from before the call
      */
     List<Stored> forgetFrom(long offset) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A batch as the log stored it.
+ *
  * @param marker its transaction marker, if it has one
  */
 record Stored(

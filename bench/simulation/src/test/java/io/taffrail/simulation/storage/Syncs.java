@@ -64,7 +64,7 @@ final class Syncs {
         Journal journal = stage.directory().journal();
         if (stage.random.nextInt(4) > 0 && journal.commit(List.of(task)) > 0) {
             stage.mark(Mark.JOURNALED);
-            if (journal.isToBeSettled()) {
+            if (journal.needsSettling()) {
                 stage.mark(Mark.JOURNAL_FILE_FULL);
             }
         } else {

@@ -42,7 +42,7 @@ class TransactionSimulationTest {
 
     private static void dieAtEach(Victim victim, int stride) {
         long step = 0;
-        while (new TransactionSimulation(ONE_CLIENT).runWithOneDeath(victim, step)) {
+        while (new TransactionSimulation(ONE_CLIENT).runWithOneKill(victim, step)) {
             step += stride;
         }
         System.out.printf("%s died at each %dth of %d steps%n", victim, stride, step);

@@ -33,7 +33,7 @@ public final class QueueHandlers {
                 new ShareFetchHandler(nodeId, queues, sessions),
                 new ShareAcknowledgeHandler(queues, sessions),
                 new Private(
-                        ApiRange.ours(ApiCatalog.QUEUE_COMMAND),
+                        ApiRange.ofExtension(ApiCatalog.QUEUE_COMMAND),
                         exchange ->
                                 queues.execute(
                                                 exchange.request(QueueCommandRequest.class)
@@ -42,7 +42,7 @@ public final class QueueHandlers {
                                                 exchange.respond(
                                                         new QueueCommandResponse(results)))),
                 new Private(
-                        ApiRange.ours(ApiCatalog.QUEUE_STATE),
+                        ApiRange.ofExtension(ApiCatalog.QUEUE_STATE),
                         exchange ->
                                 queues.store()
                                         .serve(exchange.request(QueueStateRequest.class).change())

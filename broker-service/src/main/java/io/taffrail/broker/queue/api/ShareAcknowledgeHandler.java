@@ -1,8 +1,8 @@
 package io.taffrail.broker.queue.api;
 
 import io.taffrail.broker.queue.Queues;
-import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -40,16 +40,16 @@ final class ShareAcknowledgeHandler implements ApiHandler {
                 new ShareSessions.Member(
                         Objects.requireNonNullElse(request.groupId(), ""),
                         Objects.requireNonNullElse(request.memberId(), ""));
-        Rejected objection = sessions.objection(member);
-        objection =
-                objection != null
-                        ? objection
+        Rejection rejection = sessions.validate(member);
+        rejection =
+                rejection != null
+                        ? rejection
                         : sessions.resume(member, request.shareSessionEpoch());
-        if (objection != null) {
+        if (rejection != null) {
             exchange.respond(
                     new ShareAcknowledgeResponseData()
-                            .setErrorCode(ErrorTable.code(objection.reason()))
-                            .setErrorMessage(objection.message()));
+                            .setErrorCode(ErrorTable.code(rejection.reason()))
+                            .setErrorMessage(rejection.message()));
             return;
         }
         var acknowledgements = new ShareAcknowledgements(request.isRenewAck());
@@ -58,7 +58,7 @@ final class ShareAcknowledgeHandler implements ApiHandler {
                 var key =
                         new QueueKey(
                                 member.group(),
-                                Ids.java(topic.topicId()),
+                                WireIds.java(topic.topicId()),
                                 partition.partitionIndex());
                 partition
                         .acknowledgementBatches()
@@ -91,11 +91,11 @@ final class ShareAcknowledgeHandler implements ApiHandler {
             for (var partition : topic.partitions()) {
                 var data = new PartitionData().setPartitionIndex(partition.partitionIndex());
                 data.currentLeader().setLeaderId(-1).setLeaderEpoch(-1);
-                Rejected error =
+                Rejection error =
                         results.getOrDefault(
                                         new QueueKey(
                                                 group,
-                                                Ids.java(topic.topicId()),
+                                                WireIds.java(topic.topicId()),
                                                 partition.partitionIndex()),
                                         QueueResult.DONE)
                                 .error();

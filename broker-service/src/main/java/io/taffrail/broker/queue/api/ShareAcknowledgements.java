@@ -6,8 +6,8 @@ import io.taffrail.broker.queue.state.Acknowledgement.Type;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.Exchange;
@@ -30,7 +30,7 @@ final class ShareAcknowledgements {
 
     private final boolean mayRenew;
     private final Map<QueueKey, List<Acknowledgement>> byPartition = new LinkedHashMap<>();
-    private final Map<QueueKey, Rejected> invalid = new HashMap<>();
+    private final Map<QueueKey, Rejection> invalid = new HashMap<>();
 
     ShareAcknowledgements(boolean mayRenew) {
         this.mayRenew = mayRenew;
@@ -54,7 +54,7 @@ final class ShareAcknowledgements {
                 || types.stream().anyMatch(type -> type < 0 || type > codeMax)) {
             invalid.put(
                     key,
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.INVALID_REQUEST,
                             "the acknowledgement of offsets %d to %d is invalid: send ascending ranges, each with one type or one per offset, from 0 to %d"
                                     .formatted(first, last, codeMax)));
@@ -73,7 +73,7 @@ final class ShareAcknowledgements {
     }
 
     /** Checked for each request, because a session outlives a change of the ACLs. */
-    static @Nullable Rejected denial(Exchange exchange, Queues queues, QueueKey key) {
+    static @Nullable Rejection denial(Exchange exchange, Queues queues, QueueKey key) {
         Access access = exchange.access();
         TopicImage topic = access.isUnlimited() ? null : queues.image().topic(key.topicId());
         if (access.isUnlimited()
@@ -82,11 +82,11 @@ final class ShareAcknowledgements {
             return null;
         }
         if (topic == null) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.UNKNOWN_TOPIC_ID, "there is no topic with id " + key.topicId());
         }
-        exchange.noteLack();
-        return new Rejected(
+        exchange.recordDenial();
+        return new Rejection(
                 ErrorCode.TOPIC_AUTHORIZATION_FAILED, "READ on the topic is required: add an ACL");
     }
 
@@ -96,7 +96,7 @@ final class ShareAcknowledgements {
         Map<QueueKey, QueueResult> results = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> running = new ArrayList<>();
         byPartition.forEach((key, all) -> {
-            Rejected error =
+            Rejection error =
                     invalid.containsKey(key) ? invalid.get(key) : denial(exchange, queues, key);
             if (error != null) {
                 results.put(key, QueueResult.failed(error));
@@ -110,7 +110,7 @@ final class ShareAcknowledgements {
                 .thenApply(_ -> results);
     }
 
-    static short code(Rejected error) {
+    static short code(Rejection error) {
         return ErrorTable.code(
                 error.reason() == ErrorCode.GROUP_ID_NOT_FOUND
                         ? ErrorCode.INVALID_RECORD_STATE

@@ -1,13 +1,13 @@
 package io.taffrail.broker.queue.api;
 
-import io.taffrail.broker.queue.Delivery;
+import io.taffrail.broker.queue.QueueDelivery;
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.state.Demand;
 import io.taffrail.broker.queue.state.WorkerLocks;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -85,7 +85,7 @@ final class ShareFetchHandler implements ApiHandler {
                 var key =
                         new QueueKey(
                                 member.group(),
-                                Ids.java(topic.topicId()),
+                                WireIds.java(topic.topicId()),
                                 partition.partitionIndex());
                 named.add(key);
                 partition
@@ -98,18 +98,18 @@ final class ShareFetchHandler implements ApiHandler {
                                         each.acknowledgeTypes()));
             }
         }
-        Rejected objection = sessions.objection(member);
-        if (objection == null) {
-            objection =
+        Rejection rejection = sessions.validate(member);
+        if (rejection == null) {
+            rejection =
                     ofGateway != null
-                            ? ofGateway.objection()
+                            ? ofGateway.rejection()
                             : enter(exchange, request, member, acknowledgements);
         }
-        if (objection != null) {
+        if (rejection != null) {
             exchange.respond(
                     new ShareFetchResponseData()
-                            .setErrorCode(ErrorTable.code(objection.reason()))
-                            .setErrorMessage(objection.message()));
+                            .setErrorCode(ErrorTable.code(rejection.reason()))
+                            .setErrorMessage(rejection.message()));
         } else if (ofGateway != null) {
             serveGateway(exchange, request, ofGateway, named);
         } else {
@@ -152,7 +152,7 @@ final class ShareFetchHandler implements ApiHandler {
             ShareFetchRequestData request,
             GatewayFetch options,
             List<QueueKey> named) {
-        WorkerSession session = exchange.isOfNode() ? WorkerSession.of(request) : null;
+        WorkerSession session = exchange.isFromNode() ? WorkerSession.of(request) : null;
         if (session != null && session.step() != WorkerSession.Step.FETCH) {
             sessions.close(ShareSessions.Member.of(request.groupId(), session), session.step());
             exchange.respond(new ShareFetchResponseData());
@@ -209,7 +209,7 @@ final class ShareFetchHandler implements ApiHandler {
                 worker);
     }
 
-    private @Nullable Rejected enter(
+    private @Nullable Rejection enter(
             Exchange exchange,
             ShareFetchRequestData request,
             ShareSessions.Member member,
@@ -220,7 +220,7 @@ final class ShareFetchHandler implements ApiHandler {
                                 | request.minBytes()
                                 | request.maxWaitMs())
                         != 0) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_REQUEST,
                     "a request that renews locks cannot fetch: set its limits and its wait to 0");
         }
@@ -229,7 +229,7 @@ final class ShareFetchHandler implements ApiHandler {
         }
         return acknowledgements.isEmpty()
                 ? sessions.open(member, exchange)
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.INVALID_REQUEST,
                         "a request with share session epoch 0 cannot acknowledge: open the session first");
     }
@@ -238,7 +238,8 @@ final class ShareFetchHandler implements ApiHandler {
         return request.forgottenTopicsData().stream()
                 .flatMap(topic ->
                         topic.partitions().stream()
-                                .map(each -> new QueueKey(group, Ids.java(topic.topicId()), each)))
+                                .map(each ->
+                                        new QueueKey(group, WireIds.java(topic.topicId()), each)))
                 .toList();
     }
 
@@ -250,7 +251,7 @@ final class ShareFetchHandler implements ApiHandler {
             boolean isOfMember) {
         List<QueueFetch.Result> denied = new ArrayList<>();
         keys.removeIf(key -> {
-            Rejected denial = ShareAcknowledgements.denial(exchange, queues, key);
+            Rejection denial = ShareAcknowledgements.denial(exchange, queues, key);
             return denial != null && denied.add(new QueueFetch.Result(key, null, denial));
         });
         // With a shared counter, queues that are polled in turn would each keep their first
@@ -303,7 +304,7 @@ final class ShareFetchHandler implements ApiHandler {
                 key -> parts.computeIfAbsent(key, _ -> add(response, key));
         named.forEach(key -> parts.computeIfAbsent(key, _ -> add(response, key)));
         acknowledged.forEach((key, result) -> {
-            Rejected error = result.error();
+            Rejection error = result.error();
             if (error != null) {
                 part.apply(key)
                         .setAcknowledgeErrorCode(ShareAcknowledgements.code(error))
@@ -313,8 +314,8 @@ final class ShareFetchHandler implements ApiHandler {
         WorkerLocks worker = demand.worker();
         boolean isGone = !exchange.isConnected() || (worker != null && worker.isClosed());
         for (QueueFetch.Result result : results) {
-            Delivery delivery = result.delivery();
-            Rejected error =
+            QueueDelivery delivery = result.delivery();
+            Rejection error =
                     delivery == null
                             ? result.error()
                             : ShareAcknowledgements.denial(exchange, queues, result.key());
@@ -361,9 +362,9 @@ final class ShareFetchHandler implements ApiHandler {
     }
 
     private static PartitionData add(ShareFetchResponseData response, QueueKey key) {
-        var topic = response.responses().find(Ids.wire(key.topicId()));
+        var topic = response.responses().find(WireIds.wire(key.topicId()));
         if (topic == null) {
-            topic = new ShareFetchableTopicResponse().setTopicId(Ids.wire(key.topicId()));
+            topic = new ShareFetchableTopicResponse().setTopicId(WireIds.wire(key.topicId()));
             response.responses().add(topic);
         }
         var data =

@@ -4,8 +4,8 @@ import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.state.Acknowledgement;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -69,20 +69,20 @@ final class ShareSessions {
     }
 
     /** Why the request cannot be served at all, or null. */
-    @Nullable Rejected objection(Member member) {
-        Rejected unsupported = QueueStateTopic.unsupported(queues.image());
+    @Nullable Rejection validate(Member member) {
+        Rejection unsupported = QueueStateTopic.unsupported(queues.image());
         return unsupported == null && (member.group.isEmpty() || member.id.isEmpty())
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.INVALID_REQUEST,
                         "the group id or the member id is empty: specify both")
                 : unsupported;
     }
 
-    synchronized @Nullable Rejected open(Member member, Exchange exchange) {
+    synchronized @Nullable Rejection open(Member member, Exchange exchange) {
         int max = queues.configs().brokerInt(ShareConfigs.MAX_SESSIONS);
         if (!sessions.containsKey(member)
                 && (sessions.size() - workers >= max || memory.isExhausted())) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.SHARE_SESSION_LIMIT_REACHED,
                     "this broker has %d share sessions and cannot take more: increase %s (%d) or TAFFRAIL_HEAP"
                             .formatted(sessions.size() - workers, ShareConfigs.MAX_SESSIONS, max));
@@ -145,15 +145,15 @@ final class ShareSessions {
     }
 
     /** Checks and advances the epoch of a later request. */
-    synchronized @Nullable Rejected resume(Member member, int epoch) {
+    synchronized @Nullable Rejection resume(Member member, int epoch) {
         Session session = sessions.get(member);
         if (session == null && epoch != OPEN) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.SHARE_SESSION_NOT_FOUND,
                     "member " + member.id + " has no share session: fetch with epoch 0");
         }
         if (session == null || (epoch != CLOSE && epoch != session.epoch)) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_SHARE_SESSION_EPOCH,
                     "share session epoch " + epoch + " is not the next one: fetch with epoch 0");
         }

@@ -6,8 +6,8 @@ import io.taffrail.broker.queue.Queues;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -15,9 +15,9 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.api.TopicCreation;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -115,14 +115,14 @@ public final class WireQueuePorts {
                                 ErrorCode.NETWORK_EXCEPTION, String.valueOf(failure.getMessage())));
     }
 
-    private CompletableFuture<Optional<Rejected>> produce(
+    private CompletableFuture<Optional<Rejection>> produce(
             TopicImage topic, int partition, ByteBuffer batch) {
         var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(TIMEOUT_MS);
         request.topicData()
                 .add(
                         new ProduceRequestData.TopicProduceData()
                                 .setName(topic.name())
-                                .setTopicId(Ids.wire(topic.id()))
+                                .setTopicId(WireIds.wire(topic.id()))
                                 .setPartitionData(
                                         List.of(
                                                 new ProduceRequestData.PartitionProduceData()
@@ -140,7 +140,7 @@ public final class WireQueuePorts {
                             response.responses().iterator().next().partitionResponses().getFirst();
                     return Optional.ofNullable(ErrorTable.rejection(result.errorCode()))
                             .map(reason ->
-                                    new Rejected(
+                                    new Rejection(
                                             reason,
                                             topic.name()
                                                     + " returned "
@@ -150,7 +150,7 @@ public final class WireQueuePorts {
                 })
                 .exceptionally(failure ->
                         Optional.of(
-                                new Rejected(
+                                new Rejection(
                                         ErrorCode.NETWORK_EXCEPTION,
                                         topic.name() + ": " + failure.getMessage())));
     }

@@ -4,8 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member's acknowledgement of a range of records that it holds.
+ *
  * @param millis the delay of a release or the duration of a renewal; negative for the group's
- * setting
+ *     setting
  */
 public record Acknowledgement(
         long first, long last, Type type, long millis, @Nullable String reason) {

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The limits and options of a fetch.
+ *
  * @param isStrict whether {@code recordsMax} applies even within a batch
  * @param lockMs negative for the group's setting
  * @param worker null unless the fetch belongs to the session of a gateway's worker

@@ -16,7 +16,7 @@ final class LastAttemptTurn {
 
     /**
      * @param dueOffset the offset of the first ready record if its next delivery is its last
-     * attempt, otherwise {@link SharePartition#NONE}
+     *     attempt, otherwise {@link SharePartition#NONE}
      */
     void update(long dueOffset, long periodMs, long nowMs) {
         if (dueOffset != offset) {

@@ -1,7 +1,7 @@
 package io.taffrail.broker.queue.state;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.KeyHash;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +66,8 @@ final class Run {
         return !isKeyUnknown && previousOfKey == null;
     }
 
-    static Rejected notHeld(long offset) {
-        return new Rejected(
+    static Rejection notHeld(long offset) {
+        return new Rejection(
                 ErrorCode.INVALID_RECORD_STATE,
                 "this worker does not hold the record at offset %d: the lock may have expired or the leader changed, so acknowledge sooner or renew the lock"
                         .formatted(offset));

@@ -209,7 +209,7 @@ final class Runs {
 
     /**
      * @param dueEnd records from this offset to {@code endOffset} are waiting for the delivery
-     * delay
+     *     delay
      */
     QueueCounts counts(
             Totals totals,

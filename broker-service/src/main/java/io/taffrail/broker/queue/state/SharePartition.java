@@ -4,8 +4,8 @@ import io.taffrail.broker.queue.state.Acknowledgement.Type;
 import io.taffrail.broker.queue.state.Run.State;
 import io.taffrail.broker.queue.state.Snapshot.Unfinished;
 import io.taffrail.broker.storage.LeaderEpochs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
@@ -218,13 +218,13 @@ public final class SharePartition {
      * @param acknowledgements in ascending order, without overlap
      * @return the error, or null
      */
-    public @Nullable Rejected acknowledge(
+    public @Nullable Rejection acknowledge(
             String holder, List<Acknowledgement> acknowledgements, long nowMs) {
         long start = startOffset();
         for (Acknowledgement each : acknowledgements) {
-            Rejected objection = objection(holder, each, start);
-            if (objection != null) {
-                return objection;
+            Rejection rejection = validate(holder, each, start);
+            if (rejection != null) {
+                return rejection;
             }
         }
         acknowledgements.stream()
@@ -233,14 +233,15 @@ public final class SharePartition {
         return null;
     }
 
-    private @Nullable Rejected objection(String holder, Acknowledgement asked, long start) {
-        if (asked.type() == Type.RENEW && !settings.allowsRenew()) {
-            return new Rejected(
+    private @Nullable Rejection validate(
+            String holder, Acknowledgement acknowledgement, long start) {
+        if (acknowledgement.type() == Type.RENEW && !settings.allowsRenew()) {
+            return new Rejection(
                     ErrorCode.INVALID_RECORD_STATE,
                     "this group does not allow renewals: set share.renew.acknowledge.enable=true");
         }
-        long offset = Math.max(asked.first(), start);
-        while (offset <= asked.last()) {
+        long offset = Math.max(acknowledgement.first(), start);
+        while (offset <= acknowledgement.last()) {
             Run run = runs.at(offset);
             if (run == null || !run.isHeldBy(holder)) {
                 return Run.notHeld(offset);
@@ -251,48 +252,54 @@ public final class SharePartition {
     }
 
     /** Settles one record by its receipt. Accepting or rejecting a finished record succeeds. */
-    public QueueResult settle(String holder, Acknowledgement asked, long nowMs) {
-        Run run = runs.at(asked.first());
+    public QueueResult settle(String holder, Acknowledgement acknowledgement, long nowMs) {
+        Run run = runs.at(acknowledgement.first());
         boolean isFinished =
                 run == null
-                        ? asked.first() >= 0 && asked.first() < frontier
+                        ? acknowledgement.first() >= 0 && acknowledgement.first() < frontier
                         : run.state == State.ARCHIVING;
-        if (isFinished && (asked.type() == Type.ACCEPT || asked.type() == Type.REJECT)) {
+        if (isFinished
+                && (acknowledgement.type() == Type.ACCEPT
+                        || acknowledgement.type() == Type.REJECT)) {
             return QueueResult.UNCHANGED;
         }
-        Rejected objection = objection(holder, asked, Long.MIN_VALUE);
-        if (objection != null) {
-            return QueueResult.failed(objection);
+        Rejection rejection = validate(holder, acknowledgement, Long.MIN_VALUE);
+        if (rejection != null) {
+            return QueueResult.failed(rejection);
         }
-        applyToHeld(holder, asked, nowMs);
+        applyToHeld(holder, acknowledgement, nowMs);
         return QueueResult.DONE;
     }
 
     /** Applies the acknowledgement to the records in its range that the member holds. */
-    public void applyToHeld(String holder, Acknowledgement asked, long nowMs) {
-        for (Run run : runs.within(asked.first(), asked.last())) {
+    public void applyToHeld(String holder, Acknowledgement acknowledgement, long nowMs) {
+        for (Run run : runs.within(acknowledgement.first(), acknowledgement.last())) {
             if (run.isHeldBy(holder)) {
-                apply(run, asked, nowMs);
+                apply(run, acknowledgement, nowMs);
             }
         }
     }
 
-    private void apply(Run run, Acknowledgement asked, long nowMs) {
-        hasChanged |= asked.type() != Type.RENEW && asked.type() != Type.RETURN;
-        switch (asked.type()) {
+    private void apply(Run run, Acknowledgement acknowledgement, long nowMs) {
+        hasChanged |= acknowledgement.type() != Type.RENEW && acknowledgement.type() != Type.RETURN;
+        switch (acknowledgement.type()) {
             case GAP -> runs.remove(run);
             case ACCEPT -> finish(run, new Totals(run.size(), 0, 0, 0));
-            case RELEASE -> release(run, asked.millis(), nowMs);
-            case REJECT -> archive(run, Objects.requireNonNullElse(asked.reason(), REJECTED));
+            case RELEASE -> release(run, acknowledgement.millis(), nowMs);
+            case REJECT ->
+                    archive(run, Objects.requireNonNullElse(acknowledgement.reason(), REJECTED));
             case RENEW ->
                     runs.set(
                             run,
                             State.ACQUIRED,
-                            nowMs + (asked.millis() < 0 ? settings.lockMs() : asked.millis()));
+                            nowMs
+                                    + (acknowledgement.millis() < 0
+                                            ? settings.lockMs()
+                                            : acknowledgement.millis()));
             case RETURN -> {
                 run.deliveries--;
-                hasChanged |= asked.millis() > 0;
-                delay(run, asked.millis(), nowMs);
+                hasChanged |= acknowledgement.millis() > 0;
+                delay(run, acknowledgement.millis(), nowMs);
             }
         }
     }
@@ -347,6 +354,7 @@ public final class SharePartition {
 
     /**
      * Releases the records of a worker whose session has ended.
+     *
      * @param type RELEASE or RETURN
      */
     public void releaseAll(WorkerLocks worker, Type type, long nowMs) {

@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.compact;
 
 /**
  * The statistics of a broker's compactor since startup.
+ *
  * @param threads the configured number of threads
  * @param deadThreads the threads that died of an error
  * @param runs completed compactions
@@ -12,7 +13,7 @@ package io.taffrail.broker.storage.compact;
  * @param recordsKept how many of those were retained
  * @param lastRunMs the duration of the last compaction; -1 before the first
  * @param longestRunMs the duration of the longest compaction; -1 before the first
- * @param keysShare the key map's utilization in the last compaction, from 0 to 1
+ * @param keyMapUtilization the key map's utilization in the last compaction, from 0 to 1
  */
 public record CompactorActivity(
         int threads,
@@ -25,4 +26,4 @@ public record CompactorActivity(
         long recordsKept,
         long lastRunMs,
         long longestRunMs,
-        double keysShare) {}
+        double keyMapUtilization) {}

@@ -7,6 +7,7 @@ import java.util.List;
  * The part of a log whose keys a compaction would read. A pure function that follows Kafka's rules:
  * whole segments only, from the first uncompacted one up to the first with a record that is too new
  * or not yet replicated.
+ *
  * @param fromOffset everything before it is clean
  * @param toOffset the end of the part, exclusive
  * @param cleanBytes the size of the segments before the part
@@ -18,7 +19,7 @@ public record DirtyPart(long fromOffset, long toOffset, long cleanBytes, long di
      * @param closed all segments except the active one, oldest first
      * @param cleanOffset the offset up to which the log has been compacted
      * @param upToOffset records at or above it must be kept, because they may still be truncated or
-     * belong to an open transaction
+     *     belong to an open transaction
      */
     public static DirtyPart of(
             List<ClosedSegment> closed,
@@ -58,6 +59,7 @@ public record DirtyPart(long fromOffset, long toOffset, long cleanBytes, long di
 
     /**
      * Whether the part is due for compaction.
+     *
      * @param oldestMs the timestamp of the part's first record, or -1 if it has none
      */
     public boolean isDue(CompactionRules rules, long oldestMs, long nowMs) {

@@ -1,8 +1,8 @@
 package io.taffrail.broker.storage.compact;
 
+import io.taffrail.protocol.records.BatchFilter;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
-import io.taffrail.protocol.records.BatchSieve;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.ExpiryMark;
 import io.taffrail.protocol.records.GapBatch;
@@ -28,9 +28,9 @@ public final class KeptRecords implements AutoCloseable {
     private final RetryableBatches retryable;
     private final Tombstones tombstones;
     private final Target target;
-    private final BatchSieve sieve = new BatchSieve(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
+    private final BatchFilter sieve = new BatchFilter(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
     private final BatchHeader header = new BatchHeader();
-    private final BatchSieve.Choice choice = this::isKept;
+    private final BatchFilter.RecordSelector choice = this::isKept;
 
     /**
      * Producers with retained records since their last marker; their next marker ends that
@@ -57,14 +57,15 @@ public final class KeptRecords implements AutoCloseable {
 
     /**
      * The rules for removing tombstones.
+     *
      * @param nowMs the start time of the compaction
      * @param keptMs how long a tombstone is retained after the compaction that removed the records
-     * it deletes
-     * @param mayGo whether every replica is in sync: a replica that missed the tombstone would keep
-     * the deleted key forever
+     *     it deletes
+     * @param mayExpire whether every replica is in sync: a replica that missed the tombstone would
+     *     keep the deleted key forever
      * @param leaveMark whether an {@link ExpiryMark} records where a tombstone was removed
      */
-    public record Tombstones(long nowMs, long keptMs, boolean mayGo, boolean leaveMark) {}
+    public record Tombstones(long nowMs, long keptMs, boolean mayExpire, boolean leaveMark) {}
 
     /**
      * @param keys the key map of the log up to {@code readUpToOffset}
@@ -85,16 +86,17 @@ public final class KeptRecords implements AutoCloseable {
 
     /**
      * Processes the next batch, which must be complete in the buffer.
+     *
      * @param isAborted whether it belongs to an aborted transaction
      */
-    public void take(ByteBuffer buffer, int position, boolean isAborted)
+    public void process(ByteBuffer buffer, int position, boolean isAborted)
             throws IOException, CorruptBatchException {
         header.wrap(buffer, position);
         hasExpired = ExpiryMark.isOn(header);
         if (header.recordCount() == 0) {
-            takeEmpty(buffer, position);
+            processEmpty(buffer, position);
         } else if (header.isControl()) {
-            takeMarker(buffer, position);
+            processMarker(buffer, position);
         } else if (isAborted) {
             recordsRead += header.recordCount();
             dropRecords();
@@ -102,7 +104,7 @@ public final class KeptRecords implements AutoCloseable {
             // The key map is incomplete from here on, so these records are retained.
             recordsRead += header.recordCount();
             recordsKept += header.recordCount();
-            giveRecords(buffer, position);
+            emitRecords(buffer, position);
         } else {
             sieve(buffer, position);
         }
@@ -113,39 +115,39 @@ public final class KeptRecords implements AutoCloseable {
      * appear open. It then expires like a tombstone, because a replica that missed it would wait
      * for it.
      */
-    private void takeMarker(ByteBuffer buffer, int position)
+    private void processMarker(ByteBuffer buffer, int position)
             throws IOException, CorruptBatchException {
         boolean hasRecords = producersInTransaction.remove(header.producerId());
-        boolean isDated = header.hasDeleteHorizon();
+        boolean hasDeleteHorizon = header.hasDeleteHorizon();
         recordsRead++;
-        if (!hasRecords && isDated && isOverdue()) {
+        if (!hasRecords && hasDeleteHorizon && isOverdue()) {
             hasChanged = true;
             hasExpired |= tombstones.leaveMark();
             leaveGap();
             return;
         }
         recordsKept++;
-        if (hasRecords || isDated) {
-            give(buffer, position);
+        if (hasRecords || hasDeleteHorizon) {
+            emit(buffer, position);
         } else {
             hasChanged = true;
-            sieve.sieve(buffer, position, _ -> true);
-            give(sieve.rewritten(buffer, position, horizonMs()), 0);
+            sieve.filter(buffer, position, _ -> true);
+            emit(sieve.rewritten(buffer, position, horizonMs()), 0);
         }
     }
 
     /** Whether the current batch's delete horizon has passed and tombstones may be removed. */
     private boolean isOverdue() {
-        return tombstones.mayGo() && tombstones.nowMs() >= header.baseTimestamp();
+        return tombstones.mayExpire() && tombstones.nowMs() >= header.baseTimestamp();
     }
 
     private long horizonMs() {
         return saturatedSum(tombstones.nowMs(), tombstones.keptMs());
     }
 
-    private void takeEmpty(ByteBuffer buffer, int position) throws IOException {
+    private void processEmpty(ByteBuffer buffer, int position) throws IOException {
         if (isLastOfProducer()) {
-            give(buffer, position);
+            emit(buffer, position);
         } else {
             hasChanged |= header.hasProducerId();
             leaveGap();
@@ -153,31 +155,31 @@ public final class KeptRecords implements AutoCloseable {
     }
 
     private boolean isLastOfProducer() {
-        return retryable.contain(header);
+        return retryable.contains(header);
     }
 
     private void sieve(ByteBuffer buffer, int position) throws IOException, CorruptBatchException {
-        boolean isDated = header.hasDeleteHorizon();
+        boolean hasDeleteHorizon = header.hasDeleteHorizon();
         // A tombstone beyond the range of the key map may still have its value in the log.
         boolean isRead = header.nextOffset() <= readUpToOffset;
-        mayDropTombstones = isRead && isDated && isOverdue();
-        sieve.sieve(buffer, position, choice);
+        mayDropTombstones = isRead && hasDeleteHorizon && isOverdue();
+        sieve.filter(buffer, position, choice);
         recordsRead += sieve.recordsRead();
         recordsKept += sieve.recordsKept();
         if (sieve.recordsKept() == 0) {
             dropRecords();
-        } else if (isRead && sieve.hasTombstones() && !isDated) {
+        } else if (isRead && sieve.hasTombstones() && !hasDeleteHorizon) {
             hasChanged = true;
-            giveRecords(sieve.rewritten(buffer, position, horizonMs()), 0);
+            emitRecords(sieve.rewritten(buffer, position, horizonMs()), 0);
         } else if (sieve.recordsKept() < sieve.recordsRead()) {
             hasChanged = true;
-            giveRecords(
+            emitRecords(
                     hasExpired
                             ? sieve.rewritten(buffer, position, ExpiryMark.HORIZON_MS)
                             : sieve.rewritten(buffer, position),
                     0);
         } else {
-            giveRecords(buffer, position);
+            emitRecords(buffer, position);
         }
     }
 
@@ -185,17 +187,17 @@ public final class KeptRecords implements AutoCloseable {
         hasChanged = true;
         if (isLastOfProducer()) {
             ByteBuffer emptied = ExpiryMark.putIf(hasExpired, GapBatch.emptied(header));
-            give(emptied, 0);
+            emit(emptied, 0);
         } else {
             leaveGap();
         }
     }
 
-    private void giveRecords(ByteBuffer buffer, int position) throws IOException {
+    private void emitRecords(ByteBuffer buffer, int position) throws IOException {
         if (header.isTransactional()) {
             producersInTransaction.add(header.producerId());
         }
-        give(buffer, position);
+        emit(buffer, position);
     }
 
     private static long saturatedSum(long a, long b) {
@@ -224,11 +226,11 @@ public final class KeptRecords implements AutoCloseable {
             gapHeader.wrap(open, 0);
             // A marked gap ends at the expired record, so a replica that has the whole range has
             // missed nothing.
-            boolean isOneWith =
+            boolean canMerge =
                     gapHeader.partitionLeaderEpoch() == epoch
                             && (hasExpired || !ExpiryMark.isOn(gapHeader))
                             && last - gapHeader.baseOffset() <= Integer.MAX_VALUE;
-            if (isOneWith) {
+            if (canMerge) {
                 first = gapHeader.baseOffset();
                 newestMs = Math.max(newestMs, gapHeader.maxTimestamp());
             } else {
@@ -246,7 +248,7 @@ public final class KeptRecords implements AutoCloseable {
         }
     }
 
-    private void give(ByteBuffer buffer, int position) throws IOException {
+    private void emit(ByteBuffer buffer, int position) throws IOException {
         endGap();
         int sizeBytes = new BatchHeader().wrap(buffer, position).sizeInBytes();
         target.add(buffer.slice(position, sizeBytes));

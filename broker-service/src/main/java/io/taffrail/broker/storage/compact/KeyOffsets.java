@@ -13,9 +13,9 @@ public final class KeyOffsets {
     private static final int LONGS_PER_KEY = BYTES_PER_KEY / Long.BYTES;
 
     /** Three longs per slot: the hash, and the offset plus one, so that zero marks a free slot. */
-    private final long[] places;
+    private final long[] slots;
 
-    private final int placeCount;
+    private final int slotCount;
     private final int keysMax;
     private int keyCount;
 
@@ -28,41 +28,42 @@ public final class KeyOffsets {
         long affordable =
                 Math.min(bytesMax / BYTES_PER_KEY, (Integer.MAX_VALUE - 8) / LONGS_PER_KEY);
         long wanted = (long) Math.ceil(keysWanted / fillMax) + 1;
-        placeCount = (int) Math.max(2, Math.min(affordable, wanted));
-        keysMax = (int) Math.clamp((long) (placeCount * fillMax), 1, placeCount - 1);
-        places = new long[placeCount * LONGS_PER_KEY];
+        slotCount = (int) Math.max(2, Math.min(affordable, wanted));
+        keysMax = (int) Math.clamp((long) (slotCount * fillMax), 1, slotCount - 1);
+        slots = new long[slotCount * LONGS_PER_KEY];
     }
 
     /**
      * Records a key's offset, which must be higher than all earlier ones.
+     *
      * @return false if the table has no room for another key
      */
     public boolean put(KeyHash key, long offset) {
-        int at = placeOf(key);
-        if (places[at + 2] == 0) {
+        int at = slotOf(key);
+        if (slots[at + 2] == 0) {
             if (keyCount == keysMax) {
                 return false;
             }
             keyCount++;
-            places[at] = key.high();
-            places[at + 1] = key.low();
+            slots[at] = key.high();
+            slots[at + 1] = key.low();
         }
-        places[at + 2] = offset + 1;
+        slots[at + 2] = offset + 1;
         return true;
     }
 
     /** The last offset of the key, or -1 if it is absent. */
     public long offsetOf(KeyHash key) {
-        return places[placeOf(key) + 2] - 1;
+        return slots[slotOf(key) + 2] - 1;
     }
 
     /** The key's slot, or the free slot where it would be inserted. */
-    private int placeOf(KeyHash key) {
-        int place = (int) Math.unsignedMultiplyHigh(key.high(), placeCount);
-        int at = place * LONGS_PER_KEY;
-        while (places[at + 2] != 0 && (places[at] != key.high() || places[at + 1] != key.low())) {
+    private int slotOf(KeyHash key) {
+        int slot = (int) Math.unsignedMultiplyHigh(key.high(), slotCount);
+        int at = slot * LONGS_PER_KEY;
+        while (slots[at + 2] != 0 && (slots[at] != key.high() || slots[at + 1] != key.low())) {
             at += LONGS_PER_KEY;
-            at = at == places.length ? 0 : at;
+            at = at == slots.length ? 0 : at;
         }
         return at;
     }

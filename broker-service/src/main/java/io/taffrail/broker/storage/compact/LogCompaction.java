@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.compact;
 
-import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
 import io.taffrail.broker.storage.compact.SegmentGroups.Group;
@@ -43,6 +43,7 @@ public final class LogCompaction implements AutoCloseable {
 
     /**
      * The plan made on the log's loop.
+     *
      * @param segments the closed, durable segments up to the end of the dirty part
      * @param closed the same segments, as input to the compaction rules
      * @param aborted identifies aborted batches, which are removed regardless of their keys
@@ -52,7 +53,7 @@ public final class LogCompaction implements AutoCloseable {
     public record Plan(
             LogDisk disk,
             Path directory,
-            BeforeCut journal,
+            BeforeTruncation journal,
             List<Segment> segments,
             List<ClosedSegment> closed,
             AbortedBatches aborted,
@@ -63,7 +64,7 @@ public final class LogCompaction implements AutoCloseable {
             BooleanSupplier isCancelled) {}
 
     /** A group of segments and their replacement. */
-    public record Ready(List<Segment> old, long endOffset, NewSegment with) {}
+    public record Ready(List<Segment> old, long endOffset, NewSegment replacement) {}
 
     private static final int RECORD_BYTES_MAX = 64 << 20;
     private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
@@ -118,6 +119,7 @@ public final class LogCompaction implements AutoCloseable {
 
     /**
      * Processes about one I/O buffer of data.
+     *
      * @throws DamagedLogException if a batch is corrupt
      * @throws IOException if the compaction cannot continue; it must then be closed
      */
@@ -159,7 +161,7 @@ public final class LogCompaction implements AutoCloseable {
                 endSegment(from);
             } else if (from.header().nextOffset() > cleanOffset) {
                 bytesRead += from.header().sizeInBytes();
-                if (!noteKeys(from)) {
+                if (!recordKeys(from)) {
                     beginToWrite();
                     return Next.STEP;
                 }
@@ -170,13 +172,13 @@ public final class LogCompaction implements AutoCloseable {
     }
 
     /** Returns false if the key map is full; the next pass then starts inside this batch. */
-    private boolean noteKeys(SegmentBatches from) throws IOException, CorruptBatchException {
+    private boolean recordKeys(SegmentBatches from) throws IOException, CorruptBatchException {
         BatchHeader header = from.header();
         if (header.isControl()) {
             return true;
         }
         plan.retryable().note(header);
-        if (header.recordCount() == 0 || plan.aborted().contain(header)) {
+        if (header.recordCount() == 0 || plan.aborted().contains(header)) {
             return true;
         }
         reader.open(from.buffer(), from.position());
@@ -205,10 +207,10 @@ public final class LogCompaction implements AutoCloseable {
         groups =
                 SegmentGroups.of(
                         plan.closed().subList(0, count), plan.config().segmentBytes(), OFFSETS_MAX);
-        kept = new KeptRecords(keys, cleanOffset, plan.retryable(), plan.tombstones(), this::give);
+        kept = new KeptRecords(keys, cleanOffset, plan.retryable(), plan.tombstones(), this::emit);
     }
 
-    private void give(ByteBuffer batch) throws IOException {
+    private void emit(ByteBuffer batch) throws IOException {
         NewSegment to = target;
         if (to == null) {
             throw new IllegalStateException("a batch has no target segment");
@@ -247,7 +249,7 @@ public final class LogCompaction implements AutoCloseable {
             }
             if (from.next()) {
                 bytesRead += from.header().sizeInBytes();
-                to.take(from.buffer(), from.position(), plan.aborted().contain(from.header()));
+                to.process(from.buffer(), from.position(), plan.aborted().contains(from.header()));
             } else {
                 endSegment(from);
             }
@@ -270,8 +272,8 @@ public final class LogCompaction implements AutoCloseable {
         if (written == null) {
             throw new IllegalStateException("a segment group ended without having started");
         }
-        boolean isOfUse = from.takeChanged() || group.size() > 1;
-        if (!isOfUse) {
+        boolean isChanged = from.takeChanged() || group.size() > 1;
+        if (!isChanged) {
             written.drop();
             return Next.STEP;
         }
@@ -343,7 +345,7 @@ public final class LogCompaction implements AutoCloseable {
     }
 
     /** The key map's utilization, from 0 to 1. */
-    public double keysShare() {
+    public double keyMapUtilization() {
         return (double) keys.keyCount() / keys.keysMax();
     }
 
@@ -360,7 +362,7 @@ public final class LogCompaction implements AutoCloseable {
         ready = null;
         target = null;
         if (unplaced != null) {
-            unplaced.with().drop();
+            unplaced.replacement().drop();
         }
         if (unfinished != null) {
             unfinished.drop();

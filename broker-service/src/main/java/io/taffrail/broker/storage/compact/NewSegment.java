@@ -44,7 +44,7 @@ public final class NewSegment implements KeptRecords.Target {
         this.suffix = suffix;
         this.indexIntervalBytes = indexIntervalBytes;
         this.buffer = buffer.clear();
-        this.segment = Segment.beside(disk, directory, baseOffset, suffix);
+        this.segment = Segment.temporary(disk, directory, baseOffset, suffix);
     }
 
     @Override

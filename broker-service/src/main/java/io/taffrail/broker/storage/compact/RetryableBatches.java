@@ -42,7 +42,7 @@ public final class RetryableBatches {
         }
     }
 
-    boolean contain(BatchHeader header) {
+    boolean contains(BatchHeader header) {
         TreeSet<Long> offsets = lastOffsets.get(header.producerId());
         return offsets != null && offsets.contains(header.lastOffset());
     }

@@ -23,10 +23,10 @@ public final class SegmentGroups {
         long bytes = 0;
         for (int i = 0; i < segments.size(); i++) {
             ClosedSegment each = segments.get(i);
-            boolean isTooMuch =
+            boolean isTooLarge =
                     bytes + each.sizeBytes() > bytesMax
                             || each.endOffset() - segments.get(from).baseOffset() > offsetsMax;
-            if (i > from && isTooMuch) {
+            if (i > from && isTooLarge) {
                 groups.add(new Group(from, i));
                 from = i;
                 bytes = 0;

@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.directory;
 
 /**
  * A log's offsets in the directory's checkpoints.
+ *
  * @param startOffset -1 if the log is not listed
  * @param endOffset records up to this offset were on this disk
  * @param committedEnd records up to this offset were also committed

@@ -21,7 +21,7 @@ final class ClosedLog {
     private ClosedLog() {}
 
     /** Whether retention would delete the oldest segment, or a deleted one still uses space. */
-    static boolean hasTooMuch(
+    static boolean exceedsRetention(
             Disk disk, Path directory, long startOffset, LogConfig config, long nowMs)
             throws IOException {
         List<String> names = disk.list(directory);

@@ -26,7 +26,7 @@ final class CompactionCheckpoint {
     private final Disk disk;
     private final Path file;
     private final Map<PartitionName, Compacted> logs = new ConcurrentHashMap<>();
-    private volatile boolean hasNews;
+    private volatile boolean isDirty;
 
     private CompactionCheckpoint(Disk disk, Path file) {
         this.disk = disk;
@@ -61,7 +61,7 @@ final class CompactionCheckpoint {
 
     void note(PartitionName partition, Compacted compacted) {
         if (compacted != Compacted.NEVER && !compacted.equals(logs.put(partition, compacted))) {
-            hasNews = true;
+            isDirty = true;
         }
     }
 
@@ -69,8 +69,8 @@ final class CompactionCheckpoint {
     void lower(PartitionName partition, long offset) throws IOException {
         Compacted before = of(partition);
         if (offset < before.cleanOffset()) {
-            logs.put(partition, before.cutTo(offset));
-            hasNews = true;
+            logs.put(partition, before.truncatedTo(offset));
+            isDirty = true;
         }
         // Write even if the offset is unchanged: an earlier attempt may have updated only the
         // memory.
@@ -78,13 +78,13 @@ final class CompactionCheckpoint {
     }
 
     void forget(PartitionName partition) {
-        hasNews |= logs.remove(partition) != null;
+        isDirty |= logs.remove(partition) != null;
     }
 
     void write() throws IOException {
-        if (hasNews) {
+        if (isDirty) {
             Checkpoint.write(disk, file, lines());
-            hasNews = false;
+            isDirty = false;
         }
     }
 

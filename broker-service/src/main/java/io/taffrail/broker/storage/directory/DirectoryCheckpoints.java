@@ -43,7 +43,7 @@ final class DirectoryCheckpoints {
     /**
      * Each log's view from before a truncation, whose offsets must not be checkpointed any more.
      */
-    private final Map<PartitionName, LogView> cut = new HashMap<>();
+    private final Map<PartitionName, LogView> viewsBeforeTruncation = new HashMap<>();
 
     /** Logs opened since startup, for which the previous clean shutdown no longer counts. */
     private final Set<PartitionName> opened = ConcurrentHashMap.newKeySet();
@@ -52,7 +52,7 @@ final class DirectoryCheckpoints {
     private final Set<PartitionName> forgotten = new HashSet<>();
 
     /** Whether the file has a higher recovery point than memory, because the disk was full. */
-    private boolean hasUnwrittenCut;
+    private boolean hasUnwrittenTruncation;
 
     private DirectoryCheckpoints(Disk disk, Path directory) {
         this.disk = disk;
@@ -112,10 +112,10 @@ final class DirectoryCheckpoints {
 
     synchronized void note(PartitionName partition, PartitionLog log) {
         LogView view = log.view();
-        if (cut.get(partition) == view) {
+        if (viewsBeforeTruncation.get(partition) == view) {
             return;
         }
-        cut.remove(partition);
+        viewsBeforeTruncation.remove(partition);
         recoveryPoints.put(partition, view.syncedOffset());
         logStarts.put(partition, view.logStartOffset());
         compactions.note(partition, view.compacted());
@@ -123,21 +123,22 @@ final class DirectoryCheckpoints {
 
     /**
      * Lowers the checkpoints before the log is truncated there. Durable on return.
+     *
      * @param log null while it is being opened
      */
-    synchronized void beforeCut(PartitionName partition, long offset, @Nullable PartitionLog log)
-            throws IOException {
+    synchronized void beforeTruncation(
+            PartitionName partition, long offset, @Nullable PartitionLog log) throws IOException {
         if (log != null) {
-            cut.put(partition, log.view());
+            viewsBeforeTruncation.put(partition, log.view());
         }
         compactions.lower(partition, offset);
         if (offset < recoveryPoint(partition)) {
             recoveryPoints.put(partition, offset);
-            hasUnwrittenCut = true;
+            hasUnwrittenTruncation = true;
         }
-        if (hasUnwrittenCut) {
+        if (hasUnwrittenTruncation) {
             store(RECOVERY_POINTS, recoveryPoints);
-            hasUnwrittenCut = false;
+            hasUnwrittenTruncation = false;
         }
     }
 
@@ -191,7 +192,7 @@ final class DirectoryCheckpoints {
                 || compactions.of(partition) != Compacted.NEVER) {
             forgotten.add(partition);
         }
-        cut.remove(partition);
+        viewsBeforeTruncation.remove(partition);
         recoveryPoints.remove(partition);
         logStarts.remove(partition);
         highWatermarks.remove(partition);

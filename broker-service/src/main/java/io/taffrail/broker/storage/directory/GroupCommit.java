@@ -73,7 +73,7 @@ public final class GroupCommit implements LogSyncs {
                         Thread.ofPlatform().name("file-sync-" + name + "-", 0).daemon().factory());
         fileSyncs.allowCoreThreadTimeOut(true);
         thread = Thread.ofPlatform().name("sync-" + name).daemon().start(this::run);
-        OwnProcess.needs(thread, () -> closed);
+        OwnProcess.requireThread(thread, () -> closed);
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class LogDirectory {
     private final DamagedJournals damagedJournals;
     private final Map<PartitionName, UUID> topicIds = new ConcurrentHashMap<>();
     private final Map<PartitionName, PartitionLog> openLogs = new ConcurrentHashMap<>();
-    private final DirectoryFolders folders;
+    private final PartitionDirectories directories;
     private final StrayLogs strays;
     private final LogMoves moves;
     private final DirectoryCheckpoints checkpoints;
@@ -74,16 +74,17 @@ public final class LogDirectory {
         this.journal = journal;
         this.onOffline = onOffline;
 
-        this.folders = new DirectoryFolders(disk, path);
+        this.directories = new PartitionDirectories(disk, path);
         this.strays = new StrayLogs(disk, path);
         this.damagedJournals = new DamagedJournals(disk, path, strays);
         this.checkpoints = DirectoryCheckpoints.read(disk, path);
-        this.moves = new LogMoves(disk, this, folders, checkpoints, topicIds, openLogs);
+        this.moves = new LogMoves(disk, this, directories, checkpoints, topicIds, openLogs);
     }
 
     /**
      * Locks and reads the directory, creating it if necessary, and replays the journal into its
      * logs after a crash.
+     *
      * @param ids supplies globally unique IDs for a new directory and for each journal
      * @param onOffline called once, on the thread that encountered the failure
      */
@@ -131,8 +132,8 @@ public final class LogDirectory {
             // From here on, a shutdown is unclean unless close() completes.
             disk.delete(cleanFile);
             disk.syncDirectory(path);
-            directory.topicIds.putAll(directory.folders.load());
-            directory.folders.unrecognized().forEach(directory.strays::found);
+            directory.topicIds.putAll(directory.directories.load());
+            directory.directories.unrecognized().forEach(directory.strays::found);
             directory.replayJournal(ids);
             return directory;
         } catch (IOException e) {
@@ -163,7 +164,7 @@ public final class LogDirectory {
 
     /** Atomic, because a journal that has lost its last discard entries must not be replayed. */
     private void removeJournal() throws IOException {
-        folders.remove(Journal.DIRECTORY, Journal.DIRECTORY);
+        directories.remove(Journal.DIRECTORY, Journal.DIRECTORY);
     }
 
     /** The result of the journal replay at startup. */
@@ -221,11 +222,11 @@ public final class LogDirectory {
     }
 
     /** Whether retention or compaction may have work to do in a closed log. */
-    public boolean hasTooMuch(PartitionName partition, LogConfig config, long nowMs)
+    public boolean needsCleanup(PartitionName partition, LogConfig config, long nowMs)
             throws IOException {
         Path directory = path.resolve(partition.directoryName());
         long startOffset = checkpoints.logStartOffset(partition);
-        return ClosedLog.hasTooMuch(disk, directory, startOffset, config, nowMs)
+        return ClosedLog.exceedsRetention(disk, directory, startOffset, config, nowMs)
                 || config.isCompacted()
                         && ClosedLog.hasDirty(
                                 disk, directory, checkpoints.compacted(partition).cleanOffset())
@@ -268,8 +269,9 @@ public final class LogDirectory {
 
     /**
      * Opens a partition's log, creating it if necessary.
+     *
      * @throws IOException if the directory is offline, the disk fails, or the existing data is
-     * damaged or belongs to another topic with the same name
+     *     damaged or belongs to another topic with the same name
      */
     public PartitionLog openLog(
             PartitionName partition, UUID topicId, LogConfig config, BatchValidator validator)
@@ -307,7 +309,7 @@ public final class LogDirectory {
                             checkpoints.logStartOffset(partition),
                             checkpoints.compacted(partition),
                             known == null || wasClean && !checkpoints.wasOpened(partition),
-                            moves.beforeCut(partition));
+                            moves.beforeTruncation(partition));
             PartitionLog log = PartitionLog.open(start, validator, (_, cause) -> fail(cause));
             checkpoints.opened(partition);
             topicIds.put(partition, topicId);
@@ -348,6 +350,7 @@ public final class LogDirectory {
     /**
      * Writes each log's recovery point, start offset and high watermark. Call periodically: the
      * older the checkpoint, the more recovery has to read after a crash.
+     *
      * @param highWatermarkOf a partition's high watermark, or -1 to keep the last written value
      * @return false if the disk is full or offline
      */

@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.directory;
 
-import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.PartitionName;
@@ -28,7 +28,7 @@ public final class LogMoves {
     private final Path path;
     private final Journal journal;
     private final StrayLogs strays;
-    private final DirectoryFolders folders;
+    private final PartitionDirectories directories;
     private final DirectoryCheckpoints checkpoints;
     private final Map<PartitionName, UUID> topicIds;
     private final Map<PartitionName, PartitionLog> openLogs;
@@ -36,7 +36,7 @@ public final class LogMoves {
     LogMoves(
             Disk disk,
             LogDirectory owner,
-            DirectoryFolders folders,
+            PartitionDirectories directories,
             DirectoryCheckpoints checkpoints,
             Map<PartitionName, UUID> topicIds,
             Map<PartitionName, PartitionLog> openLogs) {
@@ -45,7 +45,7 @@ public final class LogMoves {
         this.path = owner.path();
         this.journal = owner.journal();
         this.strays = owner.strays();
-        this.folders = folders;
+        this.directories = directories;
         this.checkpoints = checkpoints;
         this.topicIds = topicIds;
         this.openLogs = openLogs;
@@ -63,12 +63,12 @@ public final class LogMoves {
         }
     }
 
-    BeforeCut beforeCut(PartitionName partition) {
-        return new BeforeCut() {
+    BeforeTruncation beforeTruncation(PartitionName partition) {
+        return new BeforeTruncation() {
             @Override
             public void lowerRecoveryPoint(long offset) throws IOException {
                 forgetLog();
-                checkpoints.beforeCut(partition, offset, openLogs.get(partition));
+                checkpoints.beforeTruncation(partition, offset, openLogs.get(partition));
             }
 
             @Override
@@ -87,7 +87,7 @@ public final class LogMoves {
      * Sets aside any directory with the partition's name, because it is not known to be its log.
      */
     void makeRoomFor(PartitionName partition) throws IOException {
-        if (DirectoryFolders.hasContent(disk, path.resolve(partition.directoryName()))) {
+        if (PartitionDirectories.hasContent(disk, path.resolve(partition.directoryName()))) {
             strays.setAside(
                     partition,
                     null,
@@ -103,9 +103,9 @@ public final class LogMoves {
         if (topicId != null) {
             journal.requestErasure();
             try {
-                folders.remove(
+                directories.remove(
                         partition.directoryName(),
-                        DirectoryFolders.retiredName(partition, topicId));
+                        PartitionDirectories.retiredName(partition, topicId));
             } catch (DiskFullException e) {
                 deleteInPlace(path.resolve(partition.directoryName()));
             }
@@ -118,7 +118,7 @@ public final class LogMoves {
         if (disk.exists(directory)) {
             disk.delete(directory.resolve(LogFiles.PARTITION_METADATA));
             disk.syncDirectory(directory);
-            DirectoryFolders.delete(disk, directory);
+            PartitionDirectories.delete(disk, directory);
             disk.syncDirectory(path);
         }
     }
@@ -165,7 +165,7 @@ public final class LogMoves {
                 Objects.requireNonNull(topicIds.get(partition)),
                 base,
                 String.valueOf(damage.getMessage()));
-        checkpoints.beforeCut(partition, base, null);
+        checkpoints.beforeTruncation(partition, base, null);
         checkpoints.opened(partition);
     }
 

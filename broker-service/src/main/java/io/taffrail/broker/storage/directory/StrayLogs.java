@@ -108,7 +108,7 @@ public final class StrayLogs {
 
     /** Deletes one of {@link #list}. */
     public void remove(StrayLog stray) throws IOException {
-        DirectoryFolders.delete(disk, stray.path());
+        PartitionDirectories.delete(disk, stray.path());
         disk.syncDirectory(path);
         LOG.info("removed the stray log {} on request", stray.path());
     }
@@ -202,7 +202,7 @@ public final class StrayLogs {
         } catch (IOException e) {
             // The original is unchanged, and the caller retries.
             if (disk.exists(target)) {
-                DirectoryFolders.delete(disk, target);
+                PartitionDirectories.delete(disk, target);
             }
             throw e;
         }
@@ -210,7 +210,7 @@ public final class StrayLogs {
     }
 
     private Path freePath(PartitionName partition, UUID topicId) throws IOException {
-        String name = DirectoryFolders.retiredName(partition, topicId);
+        String name = PartitionDirectories.retiredName(partition, topicId);
         Path target = path.resolve(name + SUFFIX);
         for (int number = 2; disk.exists(target); number++) {
             target = path.resolve(name + "." + number + SUFFIX);

@@ -94,8 +94,9 @@ public final class Journal {
 
     /**
      * Makes the tails of these tasks durable with one write.
+     *
      * @return the number of bytes written, or 0 if each task must be run separately because there
-     * is no space, the tails are too large, or a log is about to be truncated
+     *     is no space, the tails are too large, or a log is about to be truncated
      */
     public synchronized int commit(List<SyncTask> tasks) throws IOException {
         throwIfFailed();
@@ -153,7 +154,7 @@ public final class Journal {
                 discard(log);
                 return;
             } catch (DiskFullException e) {
-                if (e.isOfDescriptors() || !disk.releaseReserve()) {
+                if (e.isOutOfDescriptors() || !disk.releaseReserve()) {
                     throw e;
                 }
             }
@@ -313,11 +314,11 @@ public final class Journal {
     }
 
     /** Whether {@link #settle} has work to do. */
-    public synchronized boolean isToBeSettled() {
-        return failure == null && toBeSettled() != null;
+    public synchronized boolean needsSettling() {
+        return failure == null && nextUnsettled() != null;
     }
 
-    private synchronized @Nullable JournalRegion toBeSettled() {
+    private synchronized @Nullable JournalRegion nextUnsettled() {
         for (int i = 1; i < regions.size(); i++) {
             JournalRegion region = regions.get((current + i) % regions.size());
             if (!region.isSettled()) {
@@ -329,10 +330,10 @@ public final class Journal {
 
     /** Syncs the segments whose tails are in full journal files. Commits may run concurrently. */
     public void settle() throws IOException {
-        JournalRegion region = toBeSettled();
+        JournalRegion region = nextUnsettled();
         while (region != null) {
             settle(region);
-            region = toBeSettled();
+            region = nextUnsettled();
         }
     }
 

@@ -38,6 +38,7 @@ final class JournalFrame {
 
     /**
      * The frame's position in its journal.
+     *
      * @param sequence one more than that of the previous frame
      * @param oldest the oldest frame that was still required when this one was written
      */
@@ -143,7 +144,7 @@ final class JournalFrame {
     }
 
     /** Whether the frame's size and checksum are valid. */
-    static boolean isWhole(ByteBuffer frame) {
+    static boolean isIntact(ByteBuffer frame) {
         return frame.limit() == sizeFrom(frame) && frame.getInt(CRC_AT) == checksum(frame);
     }
 

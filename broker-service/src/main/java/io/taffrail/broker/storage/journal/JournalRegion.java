@@ -64,6 +64,7 @@ final class JournalRegion {
 
     /**
      * Appends a frame durably.
+     *
      * @param logs the logs in the frame
      * @throws DiskFullException if the file must grow and cannot; the frame is then not written
      */

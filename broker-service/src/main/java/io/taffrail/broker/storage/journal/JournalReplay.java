@@ -30,6 +30,7 @@ public final class JournalReplay {
 
     /**
      * The result of a replay.
+     *
      * @param frames the number of required frames
      * @param bytes the bytes written to segments
      * @param damage a description of what is missing, or null
@@ -61,7 +62,7 @@ public final class JournalReplay {
     public Replayed replay() throws IOException {
         try {
             TreeMap<Long, Found> frames = findFrames();
-            return frames.isEmpty() ? Replayed.NOTHING : putBack(frames);
+            return frames.isEmpty() ? Replayed.NOTHING : applyFrames(frames);
         } finally {
             for (AppendFile file : files) {
                 file.close();
@@ -69,7 +70,7 @@ public final class JournalReplay {
         }
     }
 
-    private Replayed putBack(TreeMap<Long, Found> frames) throws IOException {
+    private Replayed applyFrames(TreeMap<Long, Found> frames) throws IOException {
         long last = frames.lastKey();
         long oldest = frames.lastEntry().getValue().header().oldest();
         frames.headMap(oldest).clear();
@@ -146,7 +147,7 @@ public final class JournalReplay {
         }
         ByteBuffer frame = ByteBuffer.allocate(sizeBytes);
         file.read(frame, position);
-        return JournalFrame.isWhole(frame.flip()) ? frame : null;
+        return JournalFrame.isIntact(frame.flip()) ? frame : null;
     }
 
     private static List<JournalFrame.Entry> entriesOf(Found frame) throws IOException {
@@ -177,7 +178,7 @@ public final class JournalReplay {
             try (AppendFile segment = disk.openForRecords(path)) {
                 write(tail, segment);
             } catch (DiskFullException e) {
-                if (e.isOfDescriptors() || !disk.releaseReserve()) {
+                if (e.isOutOfDescriptors() || !disk.releaseReserve()) {
                     throw e;
                 }
                 restore(tail);

@@ -27,12 +27,12 @@ public final class JournalSettler implements AutoCloseable {
         journal.syncSegmentsOn(
                 task -> Thread.ofPlatform().name("settle-" + name).daemon().start(task));
         thread = Thread.ofPlatform().name("settle-" + name).daemon().start(this::run);
-        OwnProcess.needs(thread, () -> isClosed);
+        OwnProcess.requireThread(thread, () -> isClosed);
     }
 
     /** Call after each commit. */
     public void afterCommit() {
-        if (journal.isToBeSettled()) {
+        if (journal.needsSettling()) {
             work.release();
         }
     }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The unsynced end of a log, if nothing else needs a sync: no file is new, no segment was sealed,
  * and all earlier data is durable.
+ *
  * @param log the name of the log's directory
  * @param position the tail's byte position in the segment
  * @param bytes its length; whole batches

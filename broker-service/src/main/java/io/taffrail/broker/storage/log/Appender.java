@@ -3,16 +3,16 @@ package io.taffrail.broker.storage.log;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.broker.storage.segment.Segment;
-import io.taffrail.broker.storage.validation.Admission;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
+import io.taffrail.broker.storage.validation.BatchAdmission;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.FreeSpace;
 import io.taffrail.kernel.disk.DiskFullException;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.GapBatch;
@@ -37,7 +37,7 @@ final class Appender {
 
     private final LogState state;
     private final BatchValidator validator;
-    private final Admission admission;
+    private final BatchAdmission admission;
     private final ProducerCheck producers;
     private final long jitterSeed;
     private final boolean isInternal;
@@ -65,7 +65,7 @@ final class Appender {
     Appender(LogState state, BatchValidator validator) {
         this.state = state;
         this.validator = validator;
-        this.admission = new Admission(validator);
+        this.admission = new BatchAdmission(validator);
         this.producers = new ProducerCheck(state, validator.delayedProducers());
         this.jitterSeed = state.directory.toString().hashCode();
         var name = PartitionName.ofDirectory(String.valueOf(state.directory.getFileName()));
@@ -74,6 +74,7 @@ final class Appender {
 
     /**
      * Appends as the leader.
+     *
      * @return one result per request, in order
      * @throws IOException if the disk has failed and its contents are unknown
      */
@@ -88,30 +89,30 @@ final class Appender {
             AppendRequest request = requests.get(i);
             ByteBuffer batch = request.batches();
             long startNs = request.timer().start();
-            AppendResult settled = admission.refusal(request, state.config, leaderEpoch, nowMs);
-            if (settled == null) {
-                settled = checkProducer(request);
+            AppendResult result = admission.rejection(request, state.config, leaderEpoch, nowMs);
+            if (result == null) {
+                result = checkProducer(request);
             }
-            if (settled == null) {
+            if (result == null) {
                 ByteBuffer stored = validator.asStored(batch, state.config);
-                settled =
+                result =
                         stored == null
-                                ? new Refused(validator.tooLargeAsStored(state.config))
+                                ? new Rejected(validator.tooLargeAsStored(state.config))
                                 : null;
                 batch = stored == null ? batch : stored;
             }
             request.timer().stop(startNs);
-            if (settled == null) {
-                settled = makeRoom(request, batch, validator.maxTimestamp(), nowMs, results);
+            if (result == null) {
+                result = makeRoom(request, batch, validator.maxTimestamp(), nowMs, results);
             }
-            if (settled == null) {
+            if (result == null) {
                 enqueue(i, batch, leaderEpoch, nowMs);
                 // Only recompressed batches are on the heap, and they may be much larger than sent.
                 if (state.config.compression() != null && pendingBytes >= RECOMPRESSED_BYTES_MAX) {
                     flush(results);
                 }
             } else {
-                results[i] = settled;
+                results[i] = result;
             }
         }
         flush(results);
@@ -163,9 +164,9 @@ final class Appender {
             }
             if (!flush(results) && request != null) {
                 // The write was undone, and with it perhaps the batch that this one follows.
-                AppendResult settled = producers.check(request, nextOffset);
-                if (settled != null) {
-                    return settled;
+                AppendResult result = producers.check(request, nextOffset);
+                if (result != null) {
+                    return result;
                 }
             }
             if (state.active().sizeBytes() > 0) {
@@ -254,6 +255,7 @@ final class Appender {
 
     /**
      * Writes the pending batches and sets their results.
+     *
      * @return false if the disk was full and the write was rolled back
      */
     private boolean flush(AppendResult[] results) throws IOException {
@@ -272,7 +274,7 @@ final class Appender {
             return true;
         } catch (DiskFullException e) {
             state.tailCopy.clear();
-            if (!e.isOfDescriptors()) {
+            if (!e.isOutOfDescriptors()) {
                 state.disk.volume().onRecordsRejected();
             }
             active.undoWrite();
@@ -288,7 +290,7 @@ final class Appender {
                     producers.onRejected(buffers[i], buffers[i].limit() - batch.sizeBytes);
                 }
             }
-            takeBackDuplicates(results, e);
+            rollBackDuplicates(results, e);
             return false;
         } finally {
             Arrays.fill(buffers, 0, pending.size(), null);
@@ -299,7 +301,7 @@ final class Appender {
     }
 
     /** Also fails the duplicates of batches that were rolled back. */
-    private void takeBackDuplicates(AppendResult[] results, DiskFullException e) {
+    private void rollBackDuplicates(AppendResult[] results, DiskFullException e) {
         for (int i = 0; i < results.length; i++) {
             boolean isGone =
                     results[i] instanceof Appended appended
@@ -331,12 +333,12 @@ final class Appender {
     }
 
     AppendResult full(DiskFullException e) {
-        if (e.isOfDescriptors()) {
-            return new Refused(
-                    new Rejected(ErrorCode.KAFKA_STORAGE_ERROR, String.valueOf(e.getMessage())));
+        if (e.isOutOfDescriptors()) {
+            return new Rejected(
+                    new Rejection(ErrorCode.KAFKA_STORAGE_ERROR, String.valueOf(e.getMessage())));
         }
-        return new Refused(
-                new Rejected(
+        return new Rejected(
+                new Rejection(
                         ErrorCode.KAFKA_STORAGE_ERROR,
                         "the disk of "
                                 + state.directory
@@ -362,25 +364,25 @@ final class Appender {
             if (sizeBytes > batches.limit() - position) {
                 break;
             }
-            Rejected wrong = ReplicatedBatch.judge(header, sizeBytes, nextOffset);
+            Rejection wrong = ReplicatedBatch.validate(header, sizeBytes, nextOffset);
             if (wrong != null) {
                 flush(results);
-                return new Refused(wrong);
+                return new Rejected(wrong);
             }
             boolean isBegunBefore = header.baseOffset() < nextOffset;
             ByteBuffer batch =
                     isBegunBefore
                             ? GapBatch.from(nextOffset, header)
                             : batches.slice(position, (int) sizeBytes);
-            AppendResult refused = makeRoom(null, batch, header.maxTimestamp(), nowMs, results);
-            if (refused == null && results[0] instanceof Refused full) {
+            AppendResult rejected = makeRoom(null, batch, header.maxTimestamp(), nowMs, results);
+            if (rejected == null && results[0] instanceof Rejected full) {
                 // The preceding batches were rolled back, so this one would leave a gap.
-                refused = full;
+                rejected = full;
             }
-            if (refused != null) {
+            if (rejected != null) {
                 // The preceding batches did get space.
                 flush(results);
-                return refused;
+                return rejected;
             }
             state.noteCompaction(header.wrap(batch, 0));
             firstOffset = firstOffset < 0 ? header.baseOffset() : firstOffset;
@@ -394,8 +396,8 @@ final class Appender {
             position += (int) sizeBytes;
         }
         flush(results);
-        if (results[0] instanceof Refused refused) {
-            return refused;
+        if (results[0] instanceof Rejected rejected) {
+            return rejected;
         }
         return new Appended(
                 firstOffset < 0 ? state.endOffset : firstOffset,

@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.log;
 
-import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.compact.ClosedSegment;
 import io.taffrail.broker.storage.compact.CompactionLimits;
 import io.taffrail.broker.storage.compact.DirtyPart;
@@ -31,7 +31,7 @@ public final class Compactions {
 
     private final LogState state;
     private final LogSync sync;
-    private final BeforeCut journal;
+    private final BeforeTruncation journal;
     private final SegmentReplacement replacement;
     private final Runnable publish;
     private final Consumer<IOException> onFailure;
@@ -39,7 +39,7 @@ public final class Compactions {
     Compactions(
             LogState state,
             LogSync sync,
-            BeforeCut journal,
+            BeforeTruncation journal,
             RetiredSegments retired,
             Runnable publish,
             Consumer<IOException> onFailure) {
@@ -53,8 +53,9 @@ public final class Compactions {
 
     /**
      * The dirty part, if a compaction is due.
+     *
      * @param upToOffset the high watermark or last stable offset; no record at or above it may be
-     * removed
+     *     removed
      * @return null if no compaction is due
      */
     public @Nullable DirtyPart due(long upToOffset, long nowMs) throws IOException {
@@ -101,6 +102,7 @@ public final class Compactions {
 
     /**
      * Plans the compaction of the part that {@link #due} returned in the same loop iteration.
+     *
      * @param mayDropTombstones whether every replica is in sync
      * @param marksExpiry whether the cluster's feature level allows an {@code ExpiryMark}
      */
@@ -143,25 +145,29 @@ public final class Compactions {
 
     /**
      * Swaps in the compaction's finished segment.
+     *
      * @return false if the log has changed in the meantime, so that the compaction must be closed
      */
-    public boolean replace(LogCompaction by, long nowMs) throws IOException {
-        Ready ready = by.ready();
-        if (ready == null || by.isCancelled()) {
+    public boolean replace(LogCompaction compaction, long nowMs) throws IOException {
+        Ready ready = compaction.ready();
+        if (ready == null || compaction.isCancelled()) {
             return false;
         }
         long oldBytes = ready.old().stream().mapToLong(Segment::sizeBytes).sum();
         if (!orFail(
-                () -> replacement.replace(ready.old(), ready.endOffset(), ready.with(), nowMs))) {
+                () ->
+                        replacement.replace(
+                                ready.old(), ready.endOffset(), ready.replacement(), nowMs))) {
             return false;
         }
-        by.saved(oldBytes - ready.with().sizeBytes());
+        compaction.saved(oldBytes - ready.replacement().sizeBytes());
         publish.run();
         return true;
     }
 
     /**
      * Starts planning a repair that replaces whole segments, and cancels a running compaction.
+     *
      * @param hasMismatch whether another replica has a different batch at that offset
      * @return null if the log is not compacted and the damaged batch can be replaced in place
      */
@@ -181,8 +187,9 @@ public final class Compactions {
     /**
      * The segments of a complete plan, newest first: if the other replica drops a tombstone in the
      * meantime, its value is gone there before that segment is read.
+     *
      * @return empty while any of them is not closed and durable; the active segment is rolled for
-     * that purpose
+     *     that purpose
      */
     public List<Inspection> toRewrite(RewritePlan plan) throws IOException {
         List<ClosedSegment> closed = closed();
@@ -203,9 +210,10 @@ public final class Compactions {
     /**
      * Swaps in the segments, the damaged one last: after a crash in between, readers and compaction
      * find the damage and the repair restarts.
+     *
      * @return false, with nothing replaced, if the log has changed in the meantime
      */
-    public boolean place(RewritePlan plan, Collection<SegmentRewrite> complete, long nowMs)
+    public boolean swapIn(RewritePlan plan, Collection<SegmentRewrite> complete, long nowMs)
             throws IOException {
         if (plan.isCancelled() || !complete.stream().allMatch(SegmentRewrite::isCurrent)) {
             return false;
@@ -214,7 +222,7 @@ public final class Compactions {
         // Nothing precedes offset 0, and a positive offset records that the log was compacted.
         long cleanOffset = Math.max(1, plan.fromOffset());
         state.generation.incrementAndGet();
-        state.compacted = state.compacted.cutTo(cleanOffset);
+        state.compacted = state.compacted.truncatedTo(cleanOffset);
         publish.run();
         journal.lowerCleanOffset(cleanOffset);
         journal.forgetLog();
@@ -227,7 +235,7 @@ public final class Compactions {
                         each -> each.baseOffset() == plan.damage().segmentBaseOffset()));
         try {
             for (SegmentRewrite each : ordered) {
-                orFail(() -> each.place(nowMs));
+                orFail(() -> each.swapIn(nowMs));
             }
         } finally {
             publish.run();

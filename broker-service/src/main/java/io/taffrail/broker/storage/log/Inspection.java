@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.log;
 
 /**
  * The progress of scanning a segment for damage.
+ *
  * @param position everything before this byte of the segment is intact
  * @param offset the expected base offset of the batch at that position
  */

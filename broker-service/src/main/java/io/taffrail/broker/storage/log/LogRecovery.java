@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.log;
 
-import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.LogConfig;
@@ -30,11 +30,12 @@ public final class LogRecovery {
 
     /**
      * The state of a log that is known before it is opened.
+     *
      * @param recoveryPoint every record before it was synced
      * @param logStartOffset no record before it is visible
      * @param compacted the compaction progress of earlier runs
      * @param isClean whether the log was closed cleanly, so that nothing needs to be checked
-     * @param beforeCut notified of the offset before the log is truncated to it
+     * @param beforeTruncation notified of the offset before the log is truncated to it
      */
     public record Start(
             Volume disk,
@@ -44,7 +45,7 @@ public final class LogRecovery {
             long logStartOffset,
             Compacted compacted,
             boolean isClean,
-            BeforeCut beforeCut) {}
+            BeforeTruncation beforeTruncation) {}
 
     private final Start start;
     private final Disk disk;
@@ -53,8 +54,8 @@ public final class LogRecovery {
     private final BatchBody body = new BatchBody();
 
     private long bytesChecked;
-    private long bytesCut;
-    private long cutAtOffset = -1;
+    private long bytesTruncated;
+    private long truncatedAtOffset = -1;
 
     /** The base offset of the first segment whose index of aborted transactions must be rebuilt. */
     private long checkedFromOffset = Long.MAX_VALUE;
@@ -107,7 +108,7 @@ public final class LogRecovery {
         long missing = start.isClean() ? 0 : Math.max(0, start.recoveryPoint() - state.endOffset);
         state.logStartOffset = Math.min(state.logStartOffset, state.endOffset);
         state.syncedStartOffset = state.logStartOffset;
-        state.compacted = state.compacted.cutTo(state.endOffset);
+        state.compacted = state.compacted.truncatedTo(state.endOffset);
         if (!epochsKnown || !state.epochs.covers(state.logStartOffset, state.endOffset)) {
             // A crash can undo a record deletion but keep the removal of its epochs.
             rebuildEpochs();
@@ -123,7 +124,7 @@ public final class LogRecovery {
         long replayedFrom = producers.rebuild(checkedFromOffset);
         // If a snapshot was missing, closing the log writes one.
         state.isTouched |= replayedFrom < state.endOffset;
-        long trustedFrom = producers.hasMetDamage() ? state.endOffset : checkedFromOffset;
+        long trustedFrom = producers.hasFoundDamage() ? state.endOffset : checkedFromOffset;
         state.abortedCheck = new AbortedCheck(Math.min(trustedFrom, state.endOffset));
         makeDurable();
         state.active().closeIdleIndexes();
@@ -132,8 +133,8 @@ public final class LogRecovery {
                 start.isClean(),
                 state.endOffset,
                 bytesChecked,
-                bytesCut,
-                cutAtOffset,
+                bytesTruncated,
+                truncatedAtOffset,
                 indexesRebuilt,
                 missing,
                 lacksStart);
@@ -227,9 +228,9 @@ public final class LogRecovery {
                         end,
                         "the next segment begins at a later offset");
             }
-            if (isHole || cutAtOffset >= 0) {
+            if (isHole || truncatedAtOffset >= 0) {
                 // The tail of this segment never reached the disk, although later segments did.
-                cutAtOffset = end;
+                truncatedAtOffset = end;
                 deleteAfter(i);
             }
             if (i + 1 < state.segments.size()) {
@@ -277,34 +278,36 @@ public final class LogRecovery {
 
     /**
      * Scans a segment from a batch on, and rebuilds the indexes from there.
+     *
      * @param nextBase the base offset of the next segment. Data beyond it in this segment was
-     * rolled back on a full disk before the log rolled, and has reappeared only because of the
-     * crash
+     *     rolled back on a full disk before the log rolled, and has reappeared only because of the
+     *     crash
      * @return the segment's end offset
      */
-    private long rescan(Segment segment, long position, long offset, long nextBase, boolean mayCut)
+    private long rescan(
+            Segment segment, long position, long offset, long nextBase, boolean mayTruncate)
             throws IOException {
         long sizeBytes = segment.sizeBytes();
         segment.startOver(position, offset);
-        state.epochs = mayCut ? state.epochs.truncatedTo(offset) : state.epochs;
+        state.epochs = mayTruncate ? state.epochs.truncatedTo(offset) : state.epochs;
         var scanner = new BatchScanner(segment.file(), position, sizeBytes, segment.baseOffset());
         BatchHeader header = scanner.header();
         String fault = null;
         long end = offset;
         while (fault == null && scanner.next()) {
             if (header.nextOffset() > nextBase) {
-                bytesCut += sizeBytes - scanner.position();
+                bytesTruncated += sizeBytes - scanner.position();
                 segment.file().truncate(scanner.position());
                 return end;
             }
             // A damaged batch that was durable is not a torn write; the first read triggers its
             // repair.
-            boolean mayBeTorn = mayCut && header.nextOffset() > start.recoveryPoint();
+            boolean mayBeTorn = mayTruncate && header.nextOffset() > start.recoveryPoint();
             fault = mayBeTorn ? findFault(segment, scanner) : null;
             if (fault == null) {
                 end = header.nextOffset();
                 state.noteCompaction(header);
-                if (mayCut) {
+                if (mayTruncate) {
                     state.epochs =
                             state.epochs.with(header.partitionLeaderEpoch(), header.baseOffset());
                 }
@@ -319,15 +322,15 @@ public final class LogRecovery {
         if (fault == null) {
             fault = scanner.fault();
         }
-        if (!mayCut && scanner.isCutOff() && segment != state.active()) {
+        if (!mayTruncate && scanner.isTruncated() && segment != state.active()) {
             // The first read triggers its repair. The later segments may exist nowhere else.
             segment.keepPartialBatch(sizeBytes);
         } else if (fault != null) {
-            if (!mayCut || end < start.recoveryPoint()) {
+            if (!mayTruncate || end < start.recoveryPoint()) {
                 throw new DamagedLogException(
                         segment.file().path(), segment.sizeBytes(), end, fault);
             }
-            cut(segment, sizeBytes, end);
+            truncate(segment, sizeBytes, end);
         }
         return end;
     }
@@ -335,14 +338,14 @@ public final class LogRecovery {
     private @Nullable String findFault(Segment segment, BatchScanner scanner) throws IOException {
         int sizeBytes = scanner.header().sizeInBytes();
         bytesChecked += sizeBytes;
-        return body.isWhole(segment.file(), scanner.position(), sizeBytes)
+        return body.isIntact(segment.file(), scanner.position(), sizeBytes)
                 ? null
                 : "the batch's checksum does not match";
     }
 
-    private void cut(Segment segment, long oldSizeBytes, long offset) throws IOException {
-        bytesCut += oldSizeBytes - segment.sizeBytes();
-        cutAtOffset = offset;
+    private void truncate(Segment segment, long oldSizeBytes, long offset) throws IOException {
+        bytesTruncated += oldSizeBytes - segment.sizeBytes();
+        truncatedAtOffset = offset;
         segment.file().truncate(segment.sizeBytes());
     }
 
@@ -351,7 +354,7 @@ public final class LogRecovery {
         while (state.segments.size() > slot + 1) {
             Segment segment = state.segments.remove(slot + 1);
             hasChangedFiles = true;
-            bytesCut += segment.sizeBytes();
+            bytesTruncated += segment.sizeBytes();
             segment.renameAsDeleted();
             segment.deleteRenamed();
             segment.close();
@@ -362,7 +365,7 @@ public final class LogRecovery {
     private void makeDurable() throws IOException {
         boolean isDurable =
                 state.syncedOffset == state.endOffset
-                        && bytesCut == 0
+                        && bytesTruncated == 0
                         && indexesRebuilt == 0
                         && !hasChangedFiles;
         if (!isDurable) {

@@ -118,6 +118,7 @@ final class LogState {
 
     /**
      * Seals the active segment and starts the next one at the end offset.
+     *
      * @throws DiskFullException with the log unchanged
      */
     void roll() throws IOException {

@@ -23,7 +23,7 @@ final class LogSync {
     private final List<Segment> pinned = new ArrayList<>();
 
     /** The lowest offset to which the log was truncated while the task ran. */
-    private long cutAtOffset = Long.MAX_VALUE;
+    private long truncatedAtOffset = Long.MAX_VALUE;
 
     /** The active segment at the last sync, and its durable size. */
     private @Nullable Segment durableSegment;
@@ -31,10 +31,10 @@ final class LogSync {
     private long durableBytes;
 
     // The values that apply once the running task completes.
-    private @Nullable Segment comingSegment;
-    private long comingBytes;
-    private LeaderEpochs comingEpochs = LeaderEpochs.EMPTY;
-    private long comingStartOffset;
+    private @Nullable Segment pendingSegment;
+    private long pendingBytes;
+    private LeaderEpochs pendingEpochs = LeaderEpochs.EMPTY;
+    private long pendingStartOffset;
 
     LogSync(LogState state) {
         this.state = state;
@@ -102,16 +102,16 @@ final class LogSync {
             task.rejectForSpace();
         }
         state.tailCopy.clear();
-        comingEpochs = state.epochs;
-        comingStartOffset = state.logStartOffset;
-        comingSegment = state.active();
-        comingBytes = comingSegment.sizeBytes();
+        pendingEpochs = state.epochs;
+        pendingStartOffset = state.logStartOffset;
+        pendingSegment = state.active();
+        pendingBytes = pendingSegment.sizeBytes();
         pinned.addAll(state.unsyncedSealed);
-        pinned.add(comingSegment);
+        pinned.add(pendingSegment);
         pinned.forEach(Segment::pin);
         state.unsyncedSealed.clear();
         state.isDirectoryDirty = false;
-        cutAtOffset = Long.MAX_VALUE;
+        truncatedAtOffset = Long.MAX_VALUE;
         running = task;
         return task;
     }
@@ -163,12 +163,13 @@ final class LogSync {
                 task.upToOffset());
         end();
         lacksSpace = false;
-        state.syncedEpochs = comingEpochs;
-        state.syncedStartOffset = comingStartOffset;
+        state.syncedEpochs = pendingEpochs;
+        state.syncedStartOffset = pendingStartOffset;
 
-        state.syncedOffset = Math.max(state.syncedOffset, Math.min(task.upToOffset(), cutAtOffset));
-        durableSegment = cutAtOffset == Long.MAX_VALUE ? comingSegment : null;
-        durableBytes = comingBytes;
+        state.syncedOffset =
+                Math.max(state.syncedOffset, Math.min(task.upToOffset(), truncatedAtOffset));
+        durableSegment = truncatedAtOffset == Long.MAX_VALUE ? pendingSegment : null;
+        durableBytes = pendingBytes;
     }
 
     private void end() {
@@ -183,7 +184,7 @@ final class LogSync {
     }
 
     /** Call before a truncation, so that no more of the log's data enters the journal. */
-    void beforeCut() {
+    void beforeTruncation() {
         state.tailCopy.clear();
         durableSegment = null;
         if (running != null) {
@@ -195,8 +196,8 @@ final class LogSync {
      * Call after a truncation: data that a running task syncs beyond the offset is no longer in the
      * log.
      */
-    void cutAt(long offset) {
-        cutAtOffset = Math.min(cutAtOffset, offset);
+    void onTruncated(long offset) {
+        truncatedAtOffset = Math.min(truncatedAtOffset, offset);
         state.syncedOffset = Math.min(state.syncedOffset, offset);
     }
 }

@@ -8,11 +8,11 @@ import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.DiskFullException;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public final class PartitionLog {
     private final StorageFailure onFailure;
     private final RecoveryReport recoveryReport;
     private final RetiredSegments retired;
-    private final LogCut cut;
+    private final LogTruncation truncation;
     private final LogTrim trim;
     private final SegmentRepair repair;
     private final Compactions compactions;
@@ -55,11 +55,12 @@ public final class PartitionLog {
         this.retired = new RetiredSegments(state.disk);
         this.appender = new Appender(state, validator);
         this.sync = new LogSync(state);
-        this.cut = new LogCut(state, sync, start.beforeCut(), retired);
+        this.truncation = new LogTruncation(state, sync, start.beforeTruncation(), retired);
         this.trim = new LogTrim(state, retired);
         this.repair = new SegmentRepair(state);
         this.compactions =
-                new Compactions(state, sync, start.beforeCut(), retired, this::publish, this::fail);
+                new Compactions(
+                        state, sync, start.beforeTruncation(), retired, this::publish, this::fail);
         this.recoveryReport = report;
         this.onFailure = onFailure;
         this.view = state.view();
@@ -67,6 +68,7 @@ public final class PartitionLog {
 
     /**
      * Opens the log in a directory, creating the directory if necessary.
+     *
      * @param start the log's checkpointed state
      * @param validator shared by the logs of the loop
      * @throws DamagedLogException if previously durable records are damaged
@@ -131,6 +133,7 @@ public final class PartitionLog {
 
     /**
      * Appends as the leader of that epoch, with one write per segment.
+     *
      * @return one result per request, in order
      */
     public AppendResult[] appendAll(List<AppendRequest> requests, int leaderEpoch, long nowMs) {
@@ -176,7 +179,8 @@ public final class PartitionLog {
                 AppendResult result =
                         firstOffset < 0
                                 ? appender.appendAsFollower(batches, nowMs)
-                                : cut.appendAcrossStart(appender, firstOffset, batches, nowMs);
+                                : truncation.appendAcrossStart(
+                                        appender, firstOffset, batches, nowMs);
 
                 publish();
                 return result;
@@ -254,8 +258,8 @@ public final class PartitionLog {
     }
 
     private AppendResult offline() {
-        return new Refused(
-                new Rejected(
+        return new Rejected(
+                new Rejection(
                         ErrorCode.KAFKA_STORAGE_ERROR,
                         "the disk of %s has failed (%s): replace it and restart the broker"
                                 .formatted(
@@ -272,12 +276,12 @@ public final class PartitionLog {
      * then ends where that batch started.
      */
     public void truncateTo(long offset, long nowMs) throws IOException {
-        change(() -> cut.truncateTo(offset, nowMs));
+        change(() -> truncation.truncateTo(offset, nowMs));
     }
 
     /** Whether {@link #truncateTo} would reach damage first, and drop the records from there on. */
     public boolean isDamagedBefore(long offset) throws IOException {
-        return cut.isDamagedBefore(offset);
+        return truncation.isDamagedBefore(offset);
     }
 
     /**
@@ -293,7 +297,7 @@ public final class PartitionLog {
     /** Drops every record; the next one gets the offset. */
     public void truncateFullyAndStartAt(long offset, long nowMs) throws IOException {
         state.isTouched = true;
-        change(() -> cut.truncateFullyAndStartAt(offset, nowMs));
+        change(() -> truncation.truncateFullyAndStartAt(offset, nowMs));
     }
 
     /**
@@ -308,6 +312,7 @@ public final class PartitionLog {
 
     /**
      * Runs all time-based maintenance: retention and {@link #tidy}.
+     *
      * @param highWatermark nothing at or above it is deleted
      * @param producerExpirationMs {@code producer.id.expiration.ms}
      */
@@ -343,6 +348,7 @@ public final class PartitionLog {
 
     /**
      * Continues to scan a segment for damage.
+     *
      * @param bytes approximately how many bytes to read in this call
      * @param upToOffset where to stop, because unreplicated records may still be truncated
      */
@@ -352,6 +358,7 @@ public final class PartitionLog {
 
     /**
      * Overwrites a damaged batch with another replica's copy.
+     *
      * @param batches that replica's batches from {@link Inspection#offset} on
      * @return where to continue the scan, or null if the replica's batch does not match
      */
@@ -365,7 +372,7 @@ public final class PartitionLog {
     }
 
     /** Syncs the repaired segment. */
-    public void finishMending(Inspection at) throws IOException {
+    public void finishRepair(Inspection at) throws IOException {
         guarded(() -> repair.finish(at));
     }
 
@@ -377,6 +384,7 @@ public final class PartitionLog {
     /**
      * Syncs the log, writes what the next start needs to skip recovery, and closes the files. No
      * sync may be in progress. A log that was opened clean and not modified is left as it is.
+     *
      * @throws DiskFullException with the files closed; the log then needs recovery
      */
     public void close() throws IOException {

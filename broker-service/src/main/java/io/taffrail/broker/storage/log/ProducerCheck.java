@@ -9,10 +9,10 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Awaited;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.DelayedProducers;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
@@ -29,23 +29,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProducerCheck {
 
-    private static final Refused UNCONFIRMED =
-            new Refused(
-                    new Rejected(
+    private static final Rejected UNCONFIRMED =
+            new Rejected(
+                    new Rejection(
                             ErrorCode.INVALID_TXN_STATE,
                             "the coordinator has not confirmed that the partition is part of the producer's transaction"),
                     List.of(),
                     Awaited.COORDINATOR);
 
-    private static final Refused NO_MEMORY =
-            new Refused(
-                    new Rejected(
+    private static final Rejected NO_MEMORY =
+            new Rejected(
+                    new Rejection(
                             ErrorCode.KAFKA_STORAGE_ERROR,
                             "the broker has no memory for the state of another producer (pool producer_state): retry, reuse producers instead of creating new ones, or increase TAFFRAIL_HEAP"));
 
-    private static final Refused DELAYED =
-            new Refused(
-                    new Rejected(
+    private static final Rejected DELAYED =
+            new Rejected(
+                    new Rejection(
                             ErrorCode.KAFKA_STORAGE_ERROR,
                             "an earlier batch of the producer was rejected for lack of disk space or memory: retry that batch first"));
 
@@ -98,17 +98,17 @@ final class ProducerCheck {
         }
         return switch (state.producers.check(header)) {
             case Verdict.InOrder() -> null;
-            case Verdict.Begins() -> begin(request.origin());
+            case Verdict.BeginsTransaction() -> begin(request.origin());
             case Verdict.Duplicate(long first, long last) ->
                     new Appended(first, last, logAppendTimeOf(first), state.logStartOffset, true);
-            case Verdict.LongSince(long before) ->
+            case Verdict.OldDuplicate(long before) ->
                     new Appended(
                             Appended.FORGOTTEN,
                             before - 1,
                             BatchHeader.NO_TIMESTAMP,
                             state.logStartOffset,
                             true);
-            case Verdict.Wrong(Rejected wrong) -> new Refused(wrong);
+            case Verdict.Invalid(Rejection wrong) -> new Rejected(wrong);
         };
     }
 
@@ -158,8 +158,8 @@ final class ProducerCheck {
                         && header.baseSequence() != 0
                         && state.producers.entryOf(header.producerId()) == null;
         return misses
-                ? new Refused(
-                        new Rejected(
+                ? new Rejected(
+                        new Rejection(
                                 ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                                 "sequence "
                                         + header.baseSequence()
@@ -180,8 +180,8 @@ final class ProducerCheck {
     private @Nullable AppendResult checkMarker(AppendRequest request, long nextOffset) {
         TransactionMarker marker = TransactionMarker.in(request.batches(), header.position());
         if (marker == null) {
-            return new Refused(
-                    new Rejected(
+            return new Rejected(
+                    new Rejection(
                             ErrorCode.INVALID_RECORD,
                             "the control batch is not a transaction marker"));
         }
@@ -198,8 +198,8 @@ final class ProducerCheck {
                             state.logStartOffset,
                             true);
             case OF_OLD_EPOCH ->
-                    new Refused(
-                            new Rejected(
+                    new Rejected(
+                            new Rejection(
                                     ErrorCode.INVALID_PRODUCER_EPOCH,
                                     "a marker with epoch "
                                             + header.producerEpoch()
@@ -207,8 +207,8 @@ final class ProducerCheck {
                                             + header.producerId()
                                             + " in a newer epoch"));
             case OF_OLD_COORDINATOR ->
-                    new Refused(
-                            new Rejected(
+                    new Rejected(
+                            new Rejection(
                                     ErrorCode.TRANSACTION_COORDINATOR_FENCED,
                                     "coordinator epoch "
                                             + marker.coordinatorEpoch()

@@ -29,7 +29,7 @@ final class ProducerRecovery {
     /** The producers reflect all batches before this offset. */
     private long replayedUpTo;
 
-    private boolean hasMetDamage;
+    private boolean hasFoundDamage;
 
     ProducerRecovery(LogState state) {
         this.state = state;
@@ -43,6 +43,7 @@ final class ProducerRecovery {
     /**
      * Rebuilds the state, and recomputes the aborted transactions of the segments from that offset
      * on, whose indexes may be incomplete.
+     *
      * @return the offset from which batches were read
      */
     long rebuild(long unsureFromOffset) throws IOException {
@@ -69,7 +70,7 @@ final class ProducerRecovery {
                 replay(unsureFromOffset);
                 return from;
             } catch (DamagedLogException damage) {
-                hasMetDamage = true;
+                hasFoundDamage = true;
                 if (!restore(snapshots.subSet(replayedUpTo, false, state.endOffset, true))) {
                     throw damage;
                 }
@@ -78,8 +79,8 @@ final class ProducerRecovery {
     }
 
     /** Whether batches were skipped or unreadable, so that the rebuilt indexes may be wrong. */
-    boolean hasMetDamage() {
-        return hasMetDamage;
+    boolean hasFoundDamage() {
+        return hasFoundDamage;
     }
 
     private NavigableSet<Long> snapshots() throws IOException {
@@ -97,7 +98,7 @@ final class ProducerRecovery {
             Path path = LogFiles.path(state.directory, offset, LogFiles.SNAPSHOT);
             if (ProducerSnapshot.read(state.disk, path, state.producers)) {
                 replayedUpTo = offset;
-                endWhatWasCompacted(offset);
+                endCompactedTransactions(offset);
                 return true;
             }
             state.disk.delete(path);
@@ -109,7 +110,7 @@ final class ProducerRecovery {
      * Ends the snapshot's open transactions that compaction has since removed, together with their
      * markers after the snapshot. If any record of a transaction remains, so does its marker.
      */
-    private void endWhatWasCompacted(long snapshotOffset) throws IOException {
+    private void endCompactedTransactions(long snapshotOffset) throws IOException {
         if (!state.mayBeCompacted()) {
             return;
         }
@@ -216,7 +217,7 @@ final class ProducerRecovery {
         try {
             return scanner.marker();
         } catch (DamagedLogException e) {
-            hasMetDamage = true;
+            hasFoundDamage = true;
             ProducerEntry entry = state.producers.entryOf(scanner.header().producerId());
             return entry == null ? null : new TransactionMarker(false, entry.coordinatorEpoch());
         }

@@ -4,12 +4,13 @@ import java.nio.file.Path;
 
 /**
  * The result of recovering a log, for the startup message.
+ *
  * @param bytesChecked log bytes whose checksums were verified
- * @param bytesCut bytes truncated from the end because they were torn or incomplete
- * @param cutAtOffset the offset of that truncation, or -1
+ * @param bytesTruncated bytes truncated from the end because they were torn or incomplete
+ * @param truncatedAtOffset the offset of that truncation, or -1
  * @param indexesRebuilt index files that were missing or invalid
  * @param missingOffsets records that are durable according to a checkpoint but are missing; a
- * nonzero value means that the disk lost synced data
+ *     nonzero value means that the disk lost synced data
  * @param lacksStart whether the log starts later than its leader epochs indicate
  */
 public record RecoveryReport(
@@ -17,15 +18,15 @@ public record RecoveryReport(
         boolean wasClean,
         long endOffset,
         long bytesChecked,
-        long bytesCut,
-        long cutAtOffset,
+        long bytesTruncated,
+        long truncatedAtOffset,
         int indexesRebuilt,
         long missingOffsets,
         boolean lacksStart) {
 
     /** Whether there is nothing worth logging. */
     public boolean isUneventful() {
-        return bytesCut == 0 && indexesRebuilt == 0 && missingOffsets == 0;
+        return bytesTruncated == 0 && indexesRebuilt == 0 && missingOffsets == 0;
     }
 
     /** A human-readable summary. */
@@ -38,9 +39,9 @@ public record RecoveryReport(
         if (!wasClean) {
             text.append(bytesChecked).append(" bytes");
         }
-        if (bytesCut > 0) {
-            text.append(", truncated ").append(bytesCut).append(" torn bytes at offset ");
-            text.append(cutAtOffset);
+        if (bytesTruncated > 0) {
+            text.append(", truncated ").append(bytesTruncated).append(" torn bytes at offset ");
+            text.append(truncatedAtOffset);
         }
         if (indexesRebuilt > 0) {
             text.append(", rebuilt ").append(indexesRebuilt).append(" indexes");

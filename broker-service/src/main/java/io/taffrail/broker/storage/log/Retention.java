@@ -42,12 +42,12 @@ public final class Retention {
                     config.isDeleted()
                             && config.retentionMs() >= 0
                             && nowMs - segment.newestMs > config.retentionMs();
-            boolean isTooMuch =
+            boolean isTooLarge =
                     config.isDeleted()
                             && config.retentionBytes() >= 0
                             && totalBytes - segment.sizeBytes >= config.retentionBytes();
             boolean isBlank = isActive && segment.sizeBytes == 0;
-            if (isBlank || !isReplicated || !(isBeforeStart || isTooOld || isTooMuch)) {
+            if (isBlank || !isReplicated || !(isBeforeStart || isTooOld || isTooLarge)) {
                 break;
             }
             totalBytes -= segment.sizeBytes;

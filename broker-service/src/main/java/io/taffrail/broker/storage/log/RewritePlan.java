@@ -13,10 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines which segments of a compacted log must be copied from another replica to repair one of
  * them. Replicas compact independently, so a mix of their segments can contain a value without its
- * tombstone: <ul> <li>The other replica may have a value whose tombstone has been removed locally.
- * The range therefore ends with the last local segment that has lost records. <li>It may have
- * dropped a tombstone whose value still exists locally. The range therefore begins at the start of
- * the log, unless the whole range is compacted locally. </ul>
+ * tombstone:
+ *
+ * <ul>
+ *   <li>The other replica may have a value whose tombstone has been removed locally. The range
+ *       therefore ends with the last local segment that has lost records.
+ *   <li>It may have dropped a tombstone whose value still exists locally. The range therefore
+ *       begins at the start of the log, unless the whole range is compacted locally.
+ * </ul>
  *
  * <p>Confined to the loop that owns the log.
  */
@@ -48,6 +52,7 @@ public final class RewritePlan {
 
     /**
      * Searches for the end of the range.
+     *
      * @param batchesMax the number of headers to read in this call
      * @return whether the plan is complete
      */

@@ -33,20 +33,21 @@ final class SegmentRepair {
         if (segment == null) {
             return at.found(at.position(), at.offset(), Finding.END);
         }
-        var proof = new BatchVerifier(segment, at.position(), at.offset(), segment.sizeBytes());
+        var verifier = new BatchVerifier(segment, at.position(), at.offset(), segment.sizeBytes());
         long until = at.position() + bytes;
-        while (!proof.isAtEnd() && proof.offset() < upToOffset) {
-            if (!proof.next()) {
-                return at.found(proof.position(), proof.offset(), Finding.DAMAGE);
+        while (!verifier.isAtEnd() && verifier.offset() < upToOffset) {
+            if (!verifier.next()) {
+                return at.found(verifier.position(), verifier.offset(), Finding.DAMAGE);
             }
-            if (proof.position() >= until) {
-                return at.found(proof.position(), proof.offset(), Finding.MORE);
+            if (verifier.position() >= until) {
+                return at.found(verifier.position(), verifier.offset(), Finding.MORE);
             }
         }
         // Segments that were removed or truncated by hand leave no damaged byte behind.
         long wantedEnd = Math.min(upToOffset, endOffsetOf(segment));
-        boolean isShort = proof.offset() < wantedEnd && state.logStartOffset < wantedEnd;
-        return at.found(proof.position(), proof.offset(), isShort ? Finding.DAMAGE : Finding.END);
+        boolean isShort = verifier.offset() < wantedEnd && state.logStartOffset < wantedEnd;
+        return at.found(
+                verifier.position(), verifier.offset(), isShort ? Finding.DAMAGE : Finding.END);
     }
 
     private long endOffsetOf(Segment segment) {
@@ -80,6 +81,7 @@ final class SegmentRepair {
      * Overwrites the damage with another replica's batch. The batch must have the same leader
      * epoch: a replica that has not yet truncated an earlier leader's records could have a
      * different record there.
+     *
      * @param batches the replica's batches from the damaged offset on
      * @return where to continue the scan, or null if the replica's batch does not match
      */

@@ -37,7 +37,7 @@ final class SegmentReplacement {
      * @param endOffset the end offset of the last of them
      * @return false if any of the old segments is no longer in the log
      */
-    boolean replace(List<Segment> old, long endOffset, NewSegment with, long nowMs)
+    boolean replace(List<Segment> old, long endOffset, NewSegment replacement, long nowMs)
             throws IOException {
         state.finishChange();
         int slot = state.segments.indexOf(old.getFirst());
@@ -48,25 +48,25 @@ final class SegmentReplacement {
         if (!isThere) {
             return false;
         }
-        long baseOffset = with.baseOffset();
+        long baseOffset = replacement.baseOffset();
         Path directory = state.directory;
         Path covering = directory.resolve(LogFiles.covering(baseOffset, endOffset));
-        state.disk.rename(with.pathOf(LogFiles.LOG), covering);
-        Segment segment = with.adoptAt(covering);
+        state.disk.rename(replacement.pathOf(LogFiles.LOG), covering);
+        Segment segment = replacement.adoptAt(covering);
         var left = new ArrayDeque<>(old);
         state.segments.subList(slot, slot + old.size()).clear();
         state.segments.add(slot, segment);
         state.isDirectoryDirty = true;
         state.isTouched = true;
         try {
-            state.finishWith(() -> takePlaces(left, segment, nowMs));
+            state.finishWith(() -> finishSwap(left, segment, nowMs));
         } catch (DiskFullException e) {
             // The new segment is served under its temporary names until there is space.
         }
         return true;
     }
 
-    private void takePlaces(Queue<Segment> old, Segment segment, long nowMs) throws IOException {
+    private void finishSwap(Queue<Segment> old, Segment segment, long nowMs) throws IOException {
         state.disk.syncDirectory(state.directory);
         while (!old.isEmpty()) {
             Segment each = old.remove();
@@ -77,7 +77,7 @@ final class SegmentReplacement {
             }
         }
         state.disk.syncDirectory(state.directory);
-        segment.takeUsualNames();
+        segment.renameToRegularNames();
         state.isDirectoryDirty = true;
     }
 

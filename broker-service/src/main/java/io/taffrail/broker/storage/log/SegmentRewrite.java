@@ -28,7 +28,7 @@ public final class SegmentRewrite {
     private final SegmentReplacement replacement;
     private final Segment damaged;
     private final long endOffset;
-    private final long wholeUpToOffset;
+    private final long intactUpToOffset;
     private final SegmentBatches own;
     private final NewSegment target;
     private final BatchHeader header = new BatchHeader();
@@ -40,13 +40,13 @@ public final class SegmentRewrite {
             SegmentReplacement replacement,
             Segment damaged,
             long endOffset,
-            long wholeUpToOffset)
+            long intactUpToOffset)
             throws IOException {
         this.state = state;
         this.replacement = replacement;
         this.damaged = damaged;
         this.endOffset = endOffset;
-        this.wholeUpToOffset = wholeUpToOffset;
+        this.intactUpToOffset = intactUpToOffset;
         this.nextOffset = damaged.baseOffset();
 
         this.own =
@@ -83,18 +83,19 @@ public final class SegmentRewrite {
 
     /**
      * Continues copying the local batches before the damage.
+     *
      * @param bytes approximately how many bytes to copy in this call
      * @return false when all have been copied
      */
     public boolean copyOwn(int bytes) throws IOException {
         long copied = 0;
-        while (nextOffset < wholeUpToOffset && copied < bytes && own.next()) {
+        while (nextOffset < intactUpToOffset && copied < bytes && own.next()) {
             int sizeBytes = own.header().sizeInBytes();
             nextOffset = own.header().nextOffset();
             target.add(own.buffer().slice(own.position(), sizeBytes));
             copied += sizeBytes;
         }
-        return nextOffset < wholeUpToOffset;
+        return nextOffset < intactUpToOffset;
     }
 
     /** The next offset to fetch from the other replica. */
@@ -108,6 +109,7 @@ public final class SegmentRewrite {
 
     /**
      * Adds another replica's batches from {@link #nextOffset} on.
+     *
      * @return whether any of them was used
      */
     public boolean add(ByteBuffer batches) throws IOException {
@@ -187,7 +189,7 @@ public final class SegmentRewrite {
     }
 
     /** Replaces the damaged segment with the new one. */
-    boolean place(long nowMs) throws IOException {
+    boolean swapIn(long nowMs) throws IOException {
         return replacement.replace(List.of(damaged), endOffset, target, nowMs);
     }
 

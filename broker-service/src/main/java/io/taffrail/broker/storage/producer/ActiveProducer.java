@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.producer;
 
 /**
  * A producer as DescribeProducers reports it.
+ *
  * @param lastSequence the sequence of its newest record, or -1
  * @param coordinatorEpoch the coordinator epoch of its last marker, or -1
  * @param txnFirstOffset the first offset of its open transaction, or -1

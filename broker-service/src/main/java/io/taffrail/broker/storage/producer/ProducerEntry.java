@@ -1,19 +1,20 @@
 package io.taffrail.broker.storage.producer;
 
-import io.taffrail.protocol.records.Sequence;
+import io.taffrail.protocol.records.ProducerSequence;
 
 /**
  * A log's state for one producer. It holds the epoch and the last five batches, so that a retry of
  * any of them gets its original offset, and the length of the contiguous sequence range, so that a
  * retry of an older batch is recognized as a duplicate. Immutable, so that a failed append is
  * undone by restoring the old entry.
+ *
  * @param batchCount the number of used array slots; the newest batch is last
  * @param lastAppendMs when the last batch was appended, by this broker's clock and not by record
- * timestamps: a retry closely follows its first attempt, however old the records are
+ *     timestamps: a retry closely follows its first attempt, however old the records are
  * @param txnFirstOffset the first offset of the open transaction, or -1
  * @param coordinatorEpoch the coordinator epoch of the last marker, or -1
- * @param unbroken the number of records in this epoch, up to the newest, that are known to have
- * contiguous sequences; capped at {@link #UNBROKEN_MAX}
+ * @param contiguousRecords the number of records in this epoch, up to the newest, that are known to
+ *     have contiguous sequences; capped at {@link #CONTIGUOUS_RECORDS_MAX}
  */
 public record ProducerEntry(
         long producerId,
@@ -26,13 +27,13 @@ public record ProducerEntry(
         long lastAppendMs,
         long txnFirstOffset,
         int coordinatorEpoch,
-        int unbroken) {
+        int contiguousRecords) {
 
     static final int NO_COORDINATOR = -1;
     public static final int BATCHES_MAX = 5;
 
     /** Half of the range after which sequences wrap around. */
-    static final int UNBROKEN_MAX = 1 << 30;
+    static final int CONTIGUOUS_RECORDS_MAX = 1 << 30;
 
     static ProducerEntry empty(long producerId, short epoch, long appendMs) {
         return empty(producerId, epoch, appendMs, NO_COORDINATOR);
@@ -79,19 +80,19 @@ public record ProducerEntry(
      * stuck at a deposed leader can send any number of newer batches to the new leader, and then
      * retry the stuck ones.
      */
-    boolean hasLongHad(int firstSequence, int lastSequence) {
+    boolean isOldDuplicate(int firstSequence, int lastSequence) {
         if (batchCount == 0) {
             return false;
         }
-        long behind = Sequence.distance(lastSequence, lastSequence());
-        long remembered = Sequence.distance(firstSequences[0], lastSequence());
-        long reaches = behind + 1L + Sequence.distance(firstSequence, lastSequence);
-        return behind > remembered && reaches <= unbroken;
+        long behind = ProducerSequence.distance(lastSequence, lastSequence());
+        long remembered = ProducerSequence.distance(firstSequences[0], lastSequence());
+        long reaches = behind + 1L + ProducerSequence.distance(firstSequence, lastSequence);
+        return behind > remembered && reaches <= contiguousRecords;
     }
 
     /** An epoch started by a marker begins at sequence 0, regardless of rejected batches. */
     boolean isNext(int firstSequence) {
-        return firstSequence == (batchCount == 0 ? 0 : Sequence.plus(lastSequence(), 1));
+        return firstSequence == (batchCount == 0 ? 0 : ProducerSequence.plus(lastSequence(), 1));
     }
 
     /** Whether a batch of that epoch belongs to the transaction that is open. */
@@ -122,8 +123,8 @@ public record ProducerEntry(
         newLastSequences[kept] = lastSequence;
         newFirstOffsets[kept] = firstOffset;
         newLastOffsets[kept] = lastOffset;
-        int records = 1 + Sequence.distance(firstSequence, lastSequence);
-        boolean isUnbroken = kept > 0 && isNext(firstSequence);
+        int records = 1 + ProducerSequence.distance(firstSequence, lastSequence);
+        boolean isContiguous = kept > 0 && isNext(firstSequence);
         long openSince = isTransactional && txnFirstOffset < 0 ? firstOffset : txnFirstOffset;
         return new ProducerEntry(
                 producerId,
@@ -136,7 +137,10 @@ public record ProducerEntry(
                 appendMs,
                 openSince,
                 coordinatorEpoch,
-                (int) Math.min(UNBROKEN_MAX, (isUnbroken ? (long) unbroken : 0) + records));
+                (int)
+                        Math.min(
+                                CONTIGUOUS_RECORDS_MAX,
+                                (isContiguous ? (long) contiguousRecords : 0) + records));
     }
 
     /** A copy without an open transaction. */
@@ -162,6 +166,6 @@ public record ProducerEntry(
                 appendMs,
                 -1,
                 markerCoordinatorEpoch,
-                unbroken);
+                contiguousRecords);
     }
 }

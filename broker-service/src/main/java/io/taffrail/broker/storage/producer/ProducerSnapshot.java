@@ -77,6 +77,7 @@ public final class ProducerSnapshot {
 
     /**
      * Replaces the state with that of the snapshot.
+     *
      * @return false, with the state empty, if the file is not an intact snapshot
      */
     public static boolean read(Disk disk, Path path, ProducerStates states) throws IOException {

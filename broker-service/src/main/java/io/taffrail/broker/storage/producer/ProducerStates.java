@@ -1,8 +1,8 @@
 package io.taffrail.broker.storage.producer;
 
 import io.taffrail.broker.storage.segment.AbortedTransaction;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
@@ -39,7 +39,7 @@ public final class ProducerStates {
     private int chargedEntries;
     private Map<Long, ProducerEntry> entries = new HashMap<>();
     private final ArrayDeque<Undo> undos = new ArrayDeque<>();
-    private final OpenTransactions transactions = new OpenTransactions();
+    private final UnstableTransactions transactions = new UnstableTransactions();
 
     /**
      * @param isEnd whether the update ended a transaction
@@ -55,19 +55,19 @@ public final class ProducerStates {
         record Duplicate(long firstOffset, long lastOffset) implements Verdict {}
 
         /** The batch is already in the log, somewhere before this offset. */
-        record LongSince(long beforeOffset) implements Verdict {}
+        record OldDuplicate(long beforeOffset) implements Verdict {}
 
         /**
          * The batch is in order and would be the first of a transaction in this partition, which
          * the coordinator must confirm first.
          */
-        record Begins() implements Verdict {}
+        record BeginsTransaction() implements Verdict {}
 
-        record Wrong(Rejected rejected) implements Verdict {}
+        record Invalid(Rejection rejected) implements Verdict {}
     }
 
     private static final Verdict IN_ORDER = new Verdict.InOrder();
-    private static final Verdict BEGINS = new Verdict.Begins();
+    private static final Verdict BEGINS = new Verdict.BeginsTransaction();
 
     public ProducerStates(SharedPool memory) {
         this.memory = memory;
@@ -131,8 +131,8 @@ public final class ProducerStates {
         if (slot >= 0) {
             return new Verdict.Duplicate(entry.firstOffsets()[slot], entry.lastOffsets()[slot]);
         }
-        if (entry.hasLongHad(firstSequence, batch.lastSequence())) {
-            return new Verdict.LongSince(entry.firstOffsets()[0]);
+        if (entry.isOldDuplicate(firstSequence, batch.lastSequence())) {
+            return new Verdict.OldDuplicate(entry.firstOffsets()[0]);
         }
         return entry.isNext(firstSequence)
                 ? inOrder(entry, batch)
@@ -164,13 +164,14 @@ public final class ProducerStates {
     }
 
     private static Verdict wrong(ErrorCode reason, String message) {
-        return new Verdict.Wrong(new Rejected(reason, message));
+        return new Verdict.Invalid(new Rejection(reason, message));
     }
 
     /**
      * Checks a marker from a transaction coordinator.
+     *
      * @param isOfNextEpoch whether the marker carries the producer's next epoch, as in transaction
-     * version 2 (KIP-890)
+     *     version 2 (KIP-890)
      */
     public MarkerVerdict checkMarker(
             BatchHeader batch, TransactionMarker marker, boolean isOfNextEpoch) {
@@ -200,6 +201,7 @@ public final class ProducerStates {
 
     /**
      * Applies a batch whose offsets have been assigned.
+     *
      * @param marker the marker of a control batch; null for other batches
      * @param appendMs when it was appended, by this broker's clock
      * @return the transaction that it aborts, or null
@@ -280,7 +282,7 @@ public final class ProducerStates {
         while (!undos.isEmpty()) {
             Undo undo = undos.removeLast();
             if (undo.isEnd) {
-                transactions.takeBackLastEnd();
+                transactions.undoLastEnd();
             }
             if (undo.before == null) {
                 ProducerEntry removed = entries.remove(undo.producerId);
@@ -354,7 +356,7 @@ public final class ProducerStates {
     }
 
     /** The transactions that block read_committed consumers. */
-    public OpenTransactions transactions() {
+    public UnstableTransactions transactions() {
         return transactions;
     }
 

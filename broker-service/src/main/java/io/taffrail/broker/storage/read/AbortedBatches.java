@@ -29,7 +29,7 @@ public final class AbortedBatches {
         this.view = view;
     }
 
-    public boolean contain(BatchHeader batch) throws IOException {
+    public boolean contains(BatchHeader batch) throws IOException {
         if (!batch.isTransactional() || batch.isControl()) {
             return false;
         }

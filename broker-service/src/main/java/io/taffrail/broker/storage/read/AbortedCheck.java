@@ -48,12 +48,12 @@ public final class AbortedCheck {
     }
 
     public void truncateTo(long endOffset) {
-        verified.cut(endOffset);
+        verified.truncate(endOffset);
     }
 
     /** Whether nothing from the offset on needs a check. */
     boolean trusts(long offset) {
-        return verified.unprovenFrom(offset, Long.MAX_VALUE) == Long.MAX_VALUE;
+        return verified.unverifiedFrom(offset, Long.MAX_VALUE) == Long.MAX_VALUE;
     }
 
     /** From where the index must be rebuilt; {@link Long#MAX_VALUE} if no fault was found. */
@@ -65,7 +65,7 @@ public final class AbortedCheck {
     @Nullable List<AbortedTransaction> correction(LogView view, long fromOffset, long toOffset)
             throws IOException {
         long from = Math.max(fromOffset, Math.max(view.logStartOffset(), cleanOffset(view)));
-        if (from >= toOffset || verified.unprovenFrom(from, toOffset) >= toOffset) {
+        if (from >= toOffset || verified.unverifiedFrom(from, toOffset) >= toOffset) {
             return null;
         }
         var ended = new ArrayList<Ended>();
@@ -89,6 +89,7 @@ public final class AbortedCheck {
 
     /**
      * Reads until the transactions with records before {@code toOffset} have ended.
+     *
      * @return the offset before which every encountered transaction is in the list
      */
     private static long scan(LogView view, long fromOffset, long toOffset, List<Ended> ended)

@@ -4,6 +4,7 @@ import io.taffrail.protocol.records.BatchHeader;
 
 /**
  * The compaction progress of a log.
+ *
  * @param cleanOffset everything before it has been compacted
  * @param endedMs when the last compaction ended, in Unix milliseconds; -1 for never
  * @param savedBytes the total bytes that compactions have removed
@@ -16,7 +17,7 @@ public record Compacted(long cleanOffset, long endedMs, long savedBytes) {
     public static final Compacted IN_PART = new Compacted(1, -1, 0);
 
     /** The progress after a truncation to that offset: later records have not been compacted. */
-    public Compacted cutTo(long offset) {
+    public Compacted truncatedTo(long offset) {
         return offset < cleanOffset ? new Compacted(offset, endedMs, savedBytes) : this;
     }
 

@@ -22,6 +22,7 @@ public final class KeySearch {
 
     /**
      * The result of a search.
+     *
      * @param newestOffset the offset of the key's newest record, or {@link #NONE}
      * @param nextOffset the offset after the last batch that was read
      */
@@ -30,6 +31,7 @@ public final class KeySearch {
     /**
      * Reads from an offset to the end of the log or the byte limit. A record of an open transaction
      * counts, because it may be committed; an aborted record does not.
+     *
      * @param bytesMax the maximum to read; a batch that exceeds it is not read
      */
     public static Found search(LogView log, byte[] key, long fromOffset, int bytesMax)
@@ -67,8 +69,8 @@ public final class KeySearch {
             for (int at = 0; at < batches.limit(); at += header.sizeInBytes()) {
                 header.wrap(batches, at);
                 reader.open(batches, at);
-                boolean isOfUse = !header.isControl() && !aborted.contain(header);
-                while (isOfUse && reader.next()) {
+                boolean isVisible = !header.isControl() && !aborted.contains(header);
+                while (isVisible && reader.next()) {
                     if (reader.offset() >= before.nextOffset() && key.equals(reader.key())) {
                         newest = reader.offset();
                     }

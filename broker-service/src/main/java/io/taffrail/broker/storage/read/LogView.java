@@ -114,9 +114,10 @@ public final class LogView {
 
     /**
      * The log's compaction status.
+     *
      * @param failure why it currently cannot be compacted, or null
      */
-    public CompactionStanding compaction(@Nullable String failure) {
+    public LogCompactionStatus compaction(@Nullable String failure) {
         long cleanBytes = 0;
         long dirtyBytes = 0;
         for (int slot = 0; slot < segments.length - 1; slot++) {
@@ -126,7 +127,7 @@ public final class LogView {
                 dirtyBytes += segments[slot].sizeBytes();
             }
         }
-        return new CompactionStanding(
+        return new LogCompactionStatus(
                 compacted.cleanOffset(),
                 cleanBytes,
                 dirtyBytes,
@@ -154,12 +155,12 @@ public final class LogView {
      * The base offset of the first non-empty batch that ends below the limit, or the given offset
      * if there is none.
      */
-    private long firstRecordFrom(long offset, long bound) throws IOException {
+    private long firstRecordFrom(long offset, long maxOffset) throws IOException {
         for (int slot = slotOf(offset); slot < segments.length; slot++) {
             BatchScanner scanner = segments[slot].scanFrom(offset, sizeOf(slot));
             BatchHeader header = scanner.header();
             while (scanner.next()) {
-                if (header.lastOffset() >= bound) {
+                if (header.lastOffset() >= maxOffset) {
                     return offset;
                 }
                 if (header.recordCount() > 0 && header.baseOffset() > offset) {
@@ -173,8 +174,9 @@ public final class LogView {
 
     /**
      * Locates the batches from an offset on.
+     *
      * @param upToOffset the high watermark or last stable offset; no batch that reaches it is
-     * returned
+     *     returned
      * @param minOneBatch return the first batch even if it exceeds {@code maxBytes}
      * @throws DamagedLogException if the data is corrupt
      */
@@ -183,12 +185,12 @@ public final class LogView {
         if (startOffset < logStartOffset || startOffset > endOffset) {
             return new OutOfRange(startOffset, logStartOffset, endOffset);
         }
-        long bound = Math.min(upToOffset, endOffset);
-        if (startOffset >= bound) {
+        long maxOffset = Math.min(upToOffset, endOffset);
+        if (startOffset >= maxOffset) {
             return LogSlice.empty(startOffset);
         }
         for (int slot = slotOf(startOffset); slot < segments.length; slot++) {
-            LogSlice slice = readSegment(slot, startOffset, maxBytes, bound, minOneBatch);
+            LogSlice slice = readSegment(slot, startOffset, maxBytes, maxOffset, minOneBatch);
             if (slice != null) {
                 return slice;
             }
@@ -200,6 +202,7 @@ public final class LogView {
     /**
      * The aborted transactions with records in a result of {@link #read}, and possibly some with
      * records shortly after it.
+     *
      * @param upToOffset the limit of the read: the last stable offset
      */
     public List<AbortedTransaction> abortedIn(LogSlice slice, long upToOffset) throws IOException {
@@ -208,7 +211,7 @@ public final class LogView {
         }
         long from = slice.firstBatchBaseOffset();
         int slot = slotOf(from);
-        long behind = segments[slot].offsetBehind(slice.position() + slice.sizeInBytes());
+        long behind = segments[slot].offsetAfter(slice.position() + slice.sizeInBytes());
         long to = Math.min(behind < 0 ? endOffsetOf(slot) : behind, upToOffset);
         return abortedBetween(from, to);
     }
@@ -253,7 +256,7 @@ public final class LogView {
      * read.
      */
     private @Nullable LogSlice readSegment(
-            int slot, long startOffset, int maxBytes, long bound, boolean minOneBatch)
+            int slot, long startOffset, int maxBytes, long maxOffset, boolean minOneBatch)
             throws IOException {
         Segment segment = segments[slot];
         long size = sizeOf(slot);
@@ -270,56 +273,57 @@ public final class LogView {
         long baseOffset = header.baseOffset();
         boolean isEmpty = header.recordCount() == 0;
         boolean isExpected = baseOffset <= startOffset;
-        if (header.lastOffset() >= bound) {
+        if (header.lastOffset() >= maxOffset) {
             // A damaged header must not keep a reader waiting forever.
-            provenEnd(segment, position, isExpected, firstBatchEnd);
+            verifiedEnd(segment, position, isExpected, firstBatchEnd);
             return LogSlice.empty(startOffset);
         }
         long end = size;
-        if (bound < endOffsetOf(slot)) {
-            end = endByOffset(segment, size, firstBatchEnd, bound);
+        if (maxOffset < endOffsetOf(slot)) {
+            end = endByOffset(segment, size, firstBatchEnd, maxOffset);
         }
-        long available = bound > endOffsetOf(slot) ? LogSlice.MORE_SEGMENTS : end - position;
+        long available = maxOffset > endOffsetOf(slot) ? LogSlice.MORE_SEGMENTS : end - position;
         if (firstBatchEnd - position > maxBytes && !minOneBatch) {
-            provenEnd(segment, position, isExpected, firstBatchEnd);
+            verifiedEnd(segment, position, isExpected, firstBatchEnd);
             return LogSlice.empty(startOffset, available);
         }
         if (end - position > maxBytes) {
             end = endByBytes(segment, end, firstBatchEnd, position + maxBytes);
         }
-        end = provenEnd(segment, position, isExpected, end);
+        end = verifiedEnd(segment, position, isExpected, end);
         return new LogSlice(
                 segment.serve(), position, (int) (end - position), baseOffset, isEmpty, available);
     }
 
     /**
      * Verifies the batches, and returns the position up to which they are intact.
+     *
      * @param isExpected whether the first batch has a plausible base offset
      * @throws DamagedLogException if the first batch is damaged
      */
-    private static long provenEnd(Segment segment, long position, boolean isExpected, long end)
+    private static long verifiedEnd(Segment segment, long position, boolean isExpected, long end)
             throws IOException {
-        long from = segment.proven().unprovenFrom(position, end);
+        long from = segment.verified().unverifiedFrom(position, end);
         if (from == end) {
             return end;
         }
-        var proof = new BatchVerifier(segment, from, -1, end);
-        while (proof.next()) {
+        var verifier = new BatchVerifier(segment, from, -1, end);
+        while (verifier.next()) {
             // Stops before the first damaged batch.
         }
-        if (proof.position() == position || from == position && !isExpected) {
+        if (verifier.position() == position || from == position && !isExpected) {
             throw new DamagedLogException(segment.file().path(), position, "the batch is corrupt");
         }
-        segment.proven().add(from, proof.position());
-        return proof.position();
+        segment.verified().add(from, verifier.position());
+        return verifier.position();
     }
 
-    private static long endByOffset(Segment segment, long size, long firstBatchEnd, long bound)
+    private static long endByOffset(Segment segment, long size, long firstBatchEnd, long maxOffset)
             throws IOException {
         long end = firstBatchEnd;
-        BatchScanner scanner = segment.scanFrom(bound, size);
+        BatchScanner scanner = segment.scanFrom(maxOffset, size);
         while (scanner.next()) {
-            if (scanner.header().lastOffset() >= bound) {
+            if (scanner.header().lastOffset() >= maxOffset) {
                 return Math.max(end, scanner.position());
             }
             end = Math.max(end, scanner.nextPosition());
@@ -328,12 +332,12 @@ public final class LogView {
         return end;
     }
 
-    private static long endByBytes(Segment segment, long size, long firstBatchEnd, long byteBound)
+    private static long endByBytes(Segment segment, long size, long firstBatchEnd, long byteLimit)
             throws IOException {
         long end = firstBatchEnd;
-        BatchScanner scanner = segment.scanFromByte(byteBound, size);
+        BatchScanner scanner = segment.scanFromByte(byteLimit, size);
         while (scanner.next()) {
-            if (scanner.nextPosition() > byteBound) {
+            if (scanner.nextPosition() > byteLimit) {
                 return Math.max(end, scanner.position());
             }
             end = Math.max(end, scanner.nextPosition());

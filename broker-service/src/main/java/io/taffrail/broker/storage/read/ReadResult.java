@@ -9,12 +9,13 @@ public sealed interface ReadResult {
     /**
      * Whole batches that are adjacent in one file. The first may start before the requested offset;
      * clients skip those records.
+     *
      * @param file the file that contains them, or null if there are none
      * @param sizeInBytes 0 if there is nothing to read yet
      * @param firstBatchBaseOffset the base offset of the first batch, or the requested offset
      * @param isFirstEmpty whether compaction has removed all records of the first batch
      * @param availableBytes what a read without a byte limit would return; {@link #MORE_SEGMENTS}
-     * if the next segment also has records to read
+     *     if the next segment also has records to read
      */
     record LogSlice(
             @Nullable AppendFile file,

@@ -61,7 +61,7 @@ final class TimeSearch {
                                 && (newest == null || header.maxTimestamp() > newest.timestamp());
                 if (isNewer) {
                     TimestampOffset found =
-                            RecordSearch.firstNotOlder(
+                            BatchTimestampSearch.firstNotOlder(
                                     view.segment(slot).file(),
                                     scanner.position(),
                                     header,
@@ -83,7 +83,7 @@ final class TimeSearch {
         while (scanner.next()) {
             if (header.maxTimestamp() >= timestamp && header.lastOffset() >= from) {
                 TimestampOffset found =
-                        RecordSearch.firstNotOlder(
+                        BatchTimestampSearch.firstNotOlder(
                                 segment.file(), scanner.position(), header, timestamp, from);
                 if (found != null) {
                     return found;

@@ -54,6 +54,7 @@ public final class AbortedIndex {
 
     /**
      * Finds the transactions with records in the offset range; the end is exclusive.
+     *
      * @return true if no later segment can contain more of them
      */
     public boolean find(long fromOffset, long upToOffset, List<AbortedTransaction> found)

@@ -15,7 +15,7 @@ public final class BatchBody {
     private ByteBuffer bytes = ByteBuffer.allocate(0);
 
     /** Whether the batch at that file position is complete and matches its CRC. */
-    public boolean isWhole(AppendFile file, long position, int sizeBytes) throws IOException {
+    public boolean isIntact(AppendFile file, long position, int sizeBytes) throws IOException {
         if (bytes.capacity() < sizeBytes) {
             bytes = ByteBuffer.allocate(Math.max(BYTES_MIN, sizeBytes));
         }

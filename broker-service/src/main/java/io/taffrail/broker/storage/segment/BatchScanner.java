@@ -26,7 +26,7 @@ public final class BatchScanner {
     private long nextPosition;
     private long offsetMin;
     private @Nullable String fault;
-    private boolean isCutOff;
+    private boolean isTruncated;
 
     /**
      * @param offsetMin no batch from here on may start before this offset
@@ -47,7 +47,7 @@ public final class BatchScanner {
             return false;
         }
         if (left < BatchHeader.SIZE_BYTES) {
-            isCutOff = true;
+            isTruncated = true;
             return faulty("only " + left + " bytes are left, less than a header");
         }
         long at = position - chunkPosition;
@@ -68,7 +68,7 @@ public final class BatchScanner {
         }
         if (length < BatchHeader.SIZE_BYTES - BatchHeader.PREFIX_BYTES
                 || length > left - BatchHeader.PREFIX_BYTES) {
-            isCutOff = length > 0;
+            isTruncated = length > 0;
             return faulty("length " + length + " does not match the remaining " + left + " bytes");
         }
         if (header.baseOffset() < offsetMin || header.lastOffsetDelta() < 0) {
@@ -137,8 +137,8 @@ public final class BatchScanner {
     }
 
     /** Whether the fault is that the data ends inside a batch. */
-    public boolean isCutOff() {
-        return isCutOff;
+    public boolean isTruncated() {
+        return isTruncated;
     }
 
     /** Throws, with the location, if the scan stopped at a fault. */

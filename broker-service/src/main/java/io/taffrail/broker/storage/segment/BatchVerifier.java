@@ -36,7 +36,7 @@ public final class BatchVerifier {
             return false;
         }
         BatchHeader header = scanner.header();
-        if (!isWhole(header)) {
+        if (!isIntact(header)) {
             return false;
         }
         position = scanner.nextPosition();
@@ -44,9 +44,9 @@ public final class BatchVerifier {
         return true;
     }
 
-    private boolean isWhole(BatchHeader header) throws IOException {
+    private boolean isIntact(BatchHeader header) throws IOException {
         boolean isNext = offset < 0 || header.baseOffset() == offset;
-        return isNext && body.isWhole(segment.file(), position, header.sizeInBytes());
+        return isNext && body.isIntact(segment.file(), position, header.sizeInBytes());
     }
 
     /** The position up to which all batches are intact. */

@@ -52,21 +52,21 @@ public final class OffsetIndex {
     }
 
     /** The byte position of the last indexed batch at or before that byte, or 0. */
-    long positionAtOrBeforeByte(long byteBound) throws IOException {
+    long positionAtOrBeforeByte(long bytePosition) throws IOException {
         Entries entries = file.entries();
-        int slot = lastAtOrBeforeByte(entries, byteBound);
+        int slot = lastAtOrBeforeByte(entries, bytePosition);
         return slot < 0 ? 0 : positionAt(entries, slot);
     }
 
     /** The offset of the first indexed batch that starts at or after that byte, or -1. */
-    long offsetAtOrBehindByte(long byteBound) throws IOException {
+    long offsetAtOrAfterByte(long bytePosition) throws IOException {
         Entries entries = file.entries();
-        int slot = lastAtOrBeforeByte(entries, byteBound - 1) + 1;
+        int slot = lastAtOrBeforeByte(entries, bytePosition - 1) + 1;
         return slot < entries.count() ? offsetAt(entries, slot) : -1;
     }
 
-    private static int lastAtOrBeforeByte(Entries entries, long byteBound) throws IOException {
-        return entries.last(slot -> positionAt(entries, slot) <= byteBound);
+    private static int lastAtOrBeforeByte(Entries entries, long bytePosition) throws IOException {
+        return entries.last(slot -> positionAt(entries, slot) <= bytePosition);
     }
 
     private int lastAtOrBefore(Entries entries, long offset) throws IOException {

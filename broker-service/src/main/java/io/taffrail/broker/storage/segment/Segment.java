@@ -26,7 +26,7 @@ public final class Segment {
 
     private final OffsetIndex offsetIndex;
     private final TimeIndex timeIndex;
-    private final VerifiedRange proven;
+    private final VerifiedRange verified;
 
     private final SegmentFile file;
 
@@ -63,7 +63,7 @@ public final class Segment {
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.sizeBytes = sizeBytes;
-        this.proven = new VerifiedRange(sizeBytes);
+        this.verified = new VerifiedRange(sizeBytes);
         this.maxTimestampOffset = baseOffset;
         this.isMaxTimestampKnown = sizeBytes == 0;
         this.offsetIndex =
@@ -79,7 +79,7 @@ public final class Segment {
     }
 
     /** Creates a segment whose file names have that additional suffix. */
-    public static Segment beside(LogDisk disk, Path directory, long baseOffset, String suffix)
+    public static Segment temporary(LogDisk disk, Path directory, long baseOffset, String suffix)
             throws IOException {
         for (String kind : LogFiles.OF_SEGMENT) {
             disk.delete(LogFiles.path(directory, baseOffset, kind + suffix));
@@ -102,12 +102,12 @@ public final class Segment {
         reopened.file.locateAt(logFile);
         reopened.offsetIndex.file().segmentFile().locateAt(offsetIndex.file().segmentFile().path());
         reopened.timeIndex.file().segmentFile().locateAt(timeIndex.file().segmentFile().path());
-        reopened.proven.add(0, sizeBytes);
+        reopened.verified.add(0, sizeBytes);
         return reopened;
     }
 
     /** Renames the files to their regular names. Repeat it after a {@link DiskFullException}. */
-    public void takeUsualNames() throws IOException {
+    public void renameToRegularNames() throws IOException {
         for (SegmentFile each : files()) {
             each.rename("");
         }
@@ -173,8 +173,8 @@ public final class Segment {
     }
 
     /** The byte range that has been verified and may be served without a check. */
-    public VerifiedRange proven() {
-        return proven;
+    public VerifiedRange verified() {
+        return verified;
     }
 
     public AppendFile file() {
@@ -316,7 +316,7 @@ public final class Segment {
         for (AppendFile each : filesToSync()) {
             each.sync();
         }
-        takeUsualNames();
+        renameToRegularNames();
     }
 
     /** Rewinds to the batch from which the indexes are to be rebuilt. */
@@ -382,15 +382,15 @@ public final class Segment {
     }
 
     /** An offset after all batches before that byte, or -1 if the index has none. */
-    public long offsetBehind(long position) throws IOException {
-        return offsetIndex.offsetAtOrBehindByte(position);
+    public long offsetAfter(long position) throws IOException {
+        return offsetIndex.offsetAtOrAfterByte(position);
     }
 
     /** A scanner that starts at or before the batch that contains the byte. */
-    public BatchScanner scanFromByte(long byteBound, long endPosition) throws IOException {
+    public BatchScanner scanFromByte(long bytePosition, long endPosition) throws IOException {
         try {
             return scanAt(
-                    offsetIndex.positionAtOrBeforeByte(byteBound), Long.MAX_VALUE, endPosition);
+                    offsetIndex.positionAtOrBeforeByte(bytePosition), Long.MAX_VALUE, endPosition);
         } catch (EOFException lostIndex) {
             return scanAt(0, Long.MAX_VALUE, endPosition);
         }
@@ -412,7 +412,7 @@ public final class Segment {
     public void truncate(long position, long offset) throws IOException {
         file().truncate(position);
         sizeBytes = position;
-        proven.cut(position);
+        verified.truncate(position);
         offsetIndex.truncateTo(offset);
         timeIndex.truncateTo(offset);
         AbortedIndex transactions = aborted;

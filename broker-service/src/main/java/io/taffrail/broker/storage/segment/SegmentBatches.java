@@ -110,7 +110,7 @@ public final class SegmentBatches {
 
     /** The length itself may be damaged, and a repair would then help. */
     private IOException tooLarge(long at, int sizeBytes) throws IOException {
-        if (!new BatchBody().isWhole(segment.file(), at, sizeBytes)) {
+        if (!new BatchBody().isIntact(segment.file(), at, sizeBytes)) {
             return damaged(at, "the batch's checksum does not match");
         }
         return new IOException(

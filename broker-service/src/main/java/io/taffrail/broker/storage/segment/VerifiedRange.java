@@ -14,7 +14,7 @@ public final class VerifiedRange {
     private static final Range NOTHING = new Range(0, 0);
 
     private volatile long foundEnd;
-    private volatile Range proven = NOTHING;
+    private volatile Range verified = NOTHING;
 
     /**
      * @param foundEnd the end at the time of opening; later data was written by this run
@@ -24,12 +24,12 @@ public final class VerifiedRange {
     }
 
     /** Where verification must start for a read up to the end; the end itself if none is needed. */
-    public long unprovenFrom(long from, long end) {
+    public long unverifiedFrom(long from, long end) {
         long found = foundEnd;
         if (from >= found) {
             return end;
         }
-        Range now = proven;
+        Range now = verified;
         boolean isWithin = now.from <= from && from < now.to;
         if (!isWithin) {
             return from;
@@ -45,18 +45,18 @@ public final class VerifiedRange {
         if (from >= to) {
             return;
         }
-        Range now = proven;
+        Range now = verified;
         if (now.to == now.from) {
-            proven = new Range(from, to);
+            verified = new Range(from, to);
         } else if (from <= now.to && to >= now.from) {
-            proven = new Range(Math.min(from, now.from), Math.max(to, now.to));
+            verified = new Range(Math.min(from, now.from), Math.max(to, now.to));
         }
     }
 
     /** Applies a truncation to a batch boundary. Later data is written by this run and trusted. */
-    public synchronized void cut(long end) {
+    public synchronized void truncate(long end) {
         foundEnd = Math.min(foundEnd, end);
-        Range now = proven;
-        proven = now.from >= end ? NOTHING : new Range(now.from, Math.min(now.to, end));
+        Range now = verified;
+        verified = now.from >= end ? NOTHING : new Range(now.from, Math.min(now.to, end));
     }
 }

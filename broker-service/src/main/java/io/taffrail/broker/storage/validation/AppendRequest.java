@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One producer's batch.
+ *
  * @param batches the bytes between position and limit, big-endian. They are modified in place (base
- * offset, leader epoch, possibly timestamps), and the caller must not touch them until the append
- * returns
+ *     offset, leader epoch, possibly timestamps), and the caller must not touch them until the
+ *     append returns
  * @param sender identifies the connection; null if unknown
  * @param timer measures the batch's validation and recompression
  */
@@ -30,7 +31,7 @@ public record AppendRequest(
      * A key that is equal for batches that must stay in order: those of one producer or, without a
      * producer ID, those of one connection.
      */
-    public Object line() {
+    public Object orderingKey() {
         if (batches.remaining() >= BatchHeader.SIZE_BYTES) {
             var header = new BatchHeader().wrap(batches, batches.position());
             if (header.hasProducerId()) {

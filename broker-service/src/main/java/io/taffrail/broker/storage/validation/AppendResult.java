@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.validation;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 
 /** The result of one append request. */
@@ -8,11 +8,12 @@ public sealed interface AppendResult {
 
     /**
      * The records are in the log, but possibly not synced: see {@code LogView.syncedOffset}.
+     *
      * @param firstOffset {@link #FORGOTTEN} for a duplicate whose offsets are no longer known
      * @param lastOffset for such a duplicate, an offset at or before which it ends
      * @param logAppendTimeMs the timestamp assigned to the records, or -1 if they keep their own
      * @param isDuplicate whether the batch was appended earlier; the offsets are then the original
-     * ones
+     *     ones
      */
     record Appended(
             long firstOffset,
@@ -36,17 +37,18 @@ public sealed interface AppendResult {
 
     /**
      * Nothing was appended.
+     *
      * @param records the invalid records, if the rejection concerns individual ones
      * @param awaited the event after which the append may be retried
      */
-    record Refused(Rejected rejected, List<RecordFault> records, Awaited awaited)
+    record Rejected(Rejection rejected, List<RecordFault> records, Awaited awaited)
             implements AppendResult {
 
-        public Refused(Rejected rejected, List<RecordFault> records) {
+        public Rejected(Rejection rejected, List<RecordFault> records) {
             this(rejected, records, Awaited.NOTHING);
         }
 
-        public Refused(Rejected rejected) {
+        public Rejected(Rejection rejected) {
             this(rejected, List.of());
         }
 
@@ -58,7 +60,7 @@ public sealed interface AppendResult {
         /**
          * Whether the batch has schemas that this broker does not know, or follows such a batch.
          */
-        public boolean isOfUnknownSchema() {
+        public boolean hasUnknownSchema() {
             return awaited == Awaited.SCHEMAS;
         }
     }

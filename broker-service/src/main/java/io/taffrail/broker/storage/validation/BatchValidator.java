@@ -4,8 +4,8 @@ import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.broker.storage.RecordCheck.Verdict;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
@@ -60,28 +60,29 @@ public final class BatchValidator {
 
     /**
      * Validates the batch in the buffer, and sets its timestamp if the topic uses LogAppendTime.
+     *
      * @return null if it may be appended
      */
-    @Nullable Rejected validate(
+    @Nullable Rejection validate(
             ByteBuffer batches, AppendOrigin origin, LogConfig config, long nowMs) {
         faults = null;
         int position = batches.position();
         int sizeBytes = batches.remaining();
         if (sizeBytes < BatchHeader.SIZE_BYTES) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.CORRUPT_MESSAGE,
                     sizeBytes
                             + " bytes is too short for a record batch, whose header alone has "
                             + BatchHeader.SIZE_BYTES);
         }
         header.wrap(batches, position);
-        Rejected rejected = validateHeader(sizeBytes, origin, config);
+        Rejection rejected = validateHeader(sizeBytes, origin, config);
         return rejected != null
                 ? rejected
                 : validateRecords(batches, position, origin, config, nowMs);
     }
 
-    private @Nullable Rejected validateHeader(
+    private @Nullable Rejection validateHeader(
             int sizeBytes, AppendOrigin origin, LogConfig config) {
         if (header.magic() != BatchHeader.MAGIC) {
             return invalid(
@@ -91,7 +92,7 @@ public final class BatchValidator {
         }
         if (header.batchLength() < BatchHeader.SIZE_BYTES - BatchHeader.PREFIX_BYTES
                 || header.batchLength() > sizeBytes - BatchHeader.PREFIX_BYTES) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.CORRUPT_MESSAGE,
                     "batch length "
                             + header.batchLength()
@@ -105,12 +106,12 @@ public final class BatchValidator {
                             + (sizeBytes - header.sizeInBytes())
                             + " bytes follow the first");
         }
-        Rejected tooLarge = origin.isMarker() ? null : validateSize(sizeBytes, config);
+        Rejection tooLarge = origin.isMarker() ? null : validateSize(sizeBytes, config);
         if (tooLarge != null) {
             return tooLarge;
         }
         if (!header.isCrcValid()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.CORRUPT_MESSAGE,
                     "the batch does not match its checksum "
                             + Integer.toHexString(header.crc())
@@ -119,9 +120,9 @@ public final class BatchValidator {
         return validateFields(origin);
     }
 
-    private @Nullable Rejected validateSize(int sizeBytes, LogConfig config) {
+    private @Nullable Rejection validateSize(int sizeBytes, LogConfig config) {
         if (sizeBytes > config.maxMessageBytes()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "a batch of "
                             + sizeBytes
@@ -130,14 +131,14 @@ public final class BatchValidator {
                             + ": increase it on the topic, or send smaller batches");
         }
         if (config.isCompacted() && sizeBytes > heap.appendedBatchBytes()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     ("a batch of %d bytes exceeds the %d bytes that this broker can compact in its heap: increase"
                                     + " TAFFRAIL_HEAP, or send smaller batches")
                             .formatted(sizeBytes, heap.appendedBatchBytes()));
         }
         if (sizeBytes > config.segmentBytes()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
                     "a batch of "
                             + sizeBytes
@@ -148,7 +149,7 @@ public final class BatchValidator {
         return null;
     }
 
-    private @Nullable Rejected validateFields(AppendOrigin origin) {
+    private @Nullable Rejection validateFields(AppendOrigin origin) {
         boolean isClient = origin.isClient();
         int count = header.recordCount();
         if (count <= 0 || header.lastOffsetDelta() != count - 1) {
@@ -162,7 +163,7 @@ public final class BatchValidator {
             return invalid("only coordinators can write control records");
         }
         if (header.isLogAppendTime()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_TIMESTAMP,
                     "producers cannot set the timestamp type LogAppendTime; the broker sets it");
         }
@@ -185,14 +186,14 @@ public final class BatchValidator {
             return invalid("a transactional batch requires a producer id");
         }
         if (Compression.forId(header.compressionId()) == null) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
                     "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
         return null;
     }
 
-    private @Nullable Rejected validateRecords(
+    private @Nullable Rejection validateRecords(
             ByteBuffer batches, int position, AppendOrigin origin, LogConfig config, long nowMs) {
         RecordCheck check = origin.isUnchecked() ? config.recordCheck() : null;
         boolean needsKey = config.isCompacted() && !header.isControl();
@@ -232,7 +233,7 @@ public final class BatchValidator {
             }
         } catch (CorruptBatchException e) {
             faults = null;
-            return new Rejected(
+            return new Rejection(
                     e.isTooLarge() ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.INVALID_RECORD,
                     String.valueOf(e.getMessage()));
         }
@@ -244,16 +245,16 @@ public final class BatchValidator {
     }
 
     private void apply(RecordCheck check, int delta) {
-        Verdict verdict = check.judge(reader);
+        Verdict verdict = check.validate(reader);
         if (verdict != Verdict.FITS) {
-            faults().addMisfit(delta, check, verdict, reader);
+            faults().addViolation(delta, check, verdict, reader);
         }
     }
 
     /** Whether the last validated batch may be accepted once more schemas are known. */
-    boolean mayPass() {
+    boolean isRetriable() {
         RecordFaults known = faults;
-        return known != null && known.mayPass();
+        return known != null && known.isRetriable();
     }
 
     private RecordFaults faults() {
@@ -289,6 +290,7 @@ public final class BatchValidator {
     /**
      * The last validated batch, compressed as the topic requires. Transaction markers are
      * unchanged.
+     *
      * @return null if the recompressed batch exceeds the topic's limit
      */
     public @Nullable ByteBuffer asStored(ByteBuffer batch, LogConfig config) {
@@ -309,8 +311,8 @@ public final class BatchValidator {
     }
 
     /** The rejection for a null result of {@link #asStored}. */
-    public Rejected tooLargeAsStored(LogConfig config) {
-        return new Rejected(
+    public Rejection tooLargeAsStored(LogConfig config) {
+        return new Rejection(
                 ErrorCode.MESSAGE_TOO_LARGE,
                 "after recompression to the topic's compression.type, the batch exceeds max.message.bytes "
                         + config.maxMessageBytes()
@@ -339,7 +341,7 @@ public final class BatchValidator {
         return maxTimestampDelta;
     }
 
-    private static Rejected invalid(String message) {
-        return new Rejected(ErrorCode.INVALID_RECORD, message);
+    private static Rejection invalid(String message) {
+        return new Rejection(ErrorCode.INVALID_RECORD, message);
     }
 }

@@ -1,7 +1,7 @@
 package io.taffrail.broker.storage.validation;
 
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -20,20 +20,20 @@ public final class FaultBudget {
     private final AtomicLong usedBytes = new AtomicLong();
 
     /** The rejection as it is, or with only its error code once the budget is used up. */
-    public Refused limit(Refused refused) {
-        if (refused.records().isEmpty()) {
-            return refused;
+    public Rejected limit(Rejected rejected) {
+        if (rejected.records().isEmpty()) {
+            return rejected;
         }
-        long bytes = refused.rejected().message().length();
-        for (RecordFault fault : refused.records()) {
+        long bytes = rejected.rejected().message().length();
+        for (RecordFault fault : rejected.records()) {
             bytes += FAULT_BYTES + (fault.message() == null ? 0 : fault.message().length());
         }
         return usedBytes.getAndAdd(bytes) < BYTES_MAX
-                ? refused
-                : new Refused(
-                        new Rejected(refused.rejected().reason(), OMITTED),
+                ? rejected
+                : new Rejected(
+                        new Rejection(rejected.rejected().reason(), OMITTED),
                         List.of(),
-                        refused.awaited());
+                        rejected.awaited());
     }
 
     void reset() {

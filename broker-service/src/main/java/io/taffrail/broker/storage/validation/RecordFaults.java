@@ -2,8 +2,8 @@ package io.taffrail.broker.storage.validation;
 
 import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.broker.storage.RecordCheck.Verdict;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +15,14 @@ import java.util.List;
 final class RecordFaults {
 
     private static final int DESCRIBED_MAX = 100;
-    private static final int TOLD_MAX = 3;
+    private static final int SUMMARIZED_MAX = 3;
 
     /** A producer learns of additional invalid records when it resends the rest. */
     private static final int NAMED_MAX = 100_000;
 
     private final List<RecordFault> named = new ArrayList<>();
     private int count;
-    private boolean isOfTime;
+    private boolean hasTimestampFault;
     private boolean isFinal;
 
     void addKeyless(int index) {
@@ -31,7 +31,7 @@ final class RecordFaults {
     }
 
     void addTimestamp(int index, long timestamp, long oldest, long newest) {
-        isOfTime = true;
+        hasTimestampFault = true;
         isFinal = true;
         boolean isDescribed = named.size() < DESCRIBED_MAX;
         add(
@@ -46,13 +46,13 @@ final class RecordFaults {
     /**
      * @param verdict the check's result for the reader's current record
      */
-    void addMisfit(int index, RecordCheck check, Verdict verdict, BatchReader record) {
-        isFinal |= verdict == Verdict.MISFIT;
-        add(index, named.size() < DESCRIBED_MAX ? check.objection(record) : "");
+    void addViolation(int index, RecordCheck check, Verdict verdict, BatchReader record) {
+        isFinal |= verdict == Verdict.VIOLATION;
+        add(index, named.size() < DESCRIBED_MAX ? check.violation(record) : "");
     }
 
     /** Whether all invalid records only refer to something that is unknown here but may exist. */
-    boolean mayPass() {
+    boolean isRetriable() {
         return !isFinal;
     }
 
@@ -73,17 +73,17 @@ final class RecordFaults {
      * One error for the whole batch. Kafka's clients expect INVALID_TIMESTAMP if any timestamp is
      * invalid.
      */
-    Rejected rejected() {
+    Rejection rejected() {
         var message = new StringBuilder();
         if (count > 1) {
             message.append(count).append(" records are invalid, so the batch was rejected: ");
         }
-        for (int i = 0; i < Math.min(TOLD_MAX, named.size()); i++) {
+        for (int i = 0; i < Math.min(SUMMARIZED_MAX, named.size()); i++) {
             message.append(i == 0 ? "" : "; ").append(named.get(i).message());
         }
-        message.append(count > TOLD_MAX ? "; …" : "");
-        return new Rejected(
-                isOfTime ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_RECORD,
+        message.append(count > SUMMARIZED_MAX ? "; …" : "");
+        return new Rejection(
+                hasTimestampFault ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_RECORD,
                 message.toString());
     }
 }

@@ -71,7 +71,7 @@ public final class Volume extends ForwardingDisk {
                 return operation.run();
             } catch (IOException e) {
                 boolean isRelieved =
-                        e instanceof DiskFullException full && full.isOfDescriptors()
+                        e instanceof DiskFullException full && full.isOutOfDescriptors()
                                 ? openFiles().shrink()
                                 : DiskFullException.isLackOfSpace(e)
                                         && space.release(share, String.valueOf(e.getMessage()));
@@ -139,7 +139,7 @@ public final class Volume extends ForwardingDisk {
         try {
             disk.syncDirectory(directory);
         } catch (DiskFullException e) {
-            if (!e.isOfDescriptors() || !openFiles().shrink()) {
+            if (!e.isOutOfDescriptors() || !openFiles().shrink()) {
                 throw e;
             }
             disk.syncDirectory(directory);

@@ -304,9 +304,9 @@ class LogDirectoryTest {
                 commit.request(log, loop, () -> {});
             });
         }
-        var asked = new CompletableFuture<Void>();
-        loop.execute(() -> asked.complete(null));
-        asked.join();
+        var requested = new CompletableFuture<Void>();
+        loop.execute(() -> requested.complete(null));
+        requested.join();
         commit.close();
 
         var closed = new CompletableFuture<Void>();
@@ -332,16 +332,16 @@ class LogDirectoryTest {
             List<PartitionLog> logs = openMany(directory, round);
             var commit = new GroupCommit(directory, Clock.system(), DiskObserver.NONE);
             var asking = new CountDownLatch(1);
-            var asked = new CompletableFuture<Void>();
+            var requested = new CompletableFuture<Void>();
             loop.execute(() -> {
                 logs.forEach(log -> append(log, 1));
                 asking.countDown();
                 logs.forEach(log -> commit.request(log, loop, () -> {}));
-                asked.complete(null);
+                requested.complete(null);
             });
             asking.await();
             commit.close();
-            asked.join();
+            requested.join();
 
             var stuck = new CompletableFuture<Long>();
             loop.execute(

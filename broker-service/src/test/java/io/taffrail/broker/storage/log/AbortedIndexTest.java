@@ -82,7 +82,8 @@ class AbortedIndexTest {
         long seed = Long.getLong("seed", pinned);
         var random = new Random(seed);
         var at = new LogFixture(directory.resolve("orders-" + seed));
-        at.config = LogConfig.DEFAULT.change().segmentBytes(1_500).indexIntervalBytes(300).done();
+        at.config =
+                LogConfig.DEFAULT.toBuilder().segmentBytes(1_500).indexIntervalBytes(300).build();
         at.open();
         for (int step = 0; step < STEPS; step++) {
             String what = step(at, random);

@@ -41,7 +41,7 @@ class BackgroundWorkTest {
     @BeforeEach
     void openALogWhoseSegmentsAreNotOpenYet() throws IOException {
         at = new LogFixture(directory.resolve("stock-3"));
-        at.config = CONFIG.change().segmentBytes(6_000).done();
+        at.config = CONFIG.toBuilder().segmentBytes(6_000).build();
         at.open();
         for (int i = 0; i < 6; i++) {
             put(at.log, "bolts=" + "x".repeat(5_000));
@@ -88,16 +88,15 @@ class BackgroundWorkTest {
 
     @Test
     void aPolicyChangeCancelsACompaction() throws IOException {
-        assertCancelledBy(at.config.change().isCompacted(false).isDeleted(true).done());
+        assertCancelledBy(at.config.toBuilder().isCompacted(false).isDeleted(true).build());
     }
 
     @Test
     void aLongerCompactionLagCancelsACompaction() throws IOException {
         assertCancelledBy(
-                at.config
-                        .change()
+                at.config.toBuilder()
                         .compaction(new CompactionRules(0, 60_000, Long.MAX_VALUE, 0))
-                        .done());
+                        .build());
     }
 
     private void assertCancelledBy(LogConfig changed) throws IOException {
@@ -161,7 +160,7 @@ class BackgroundWorkTest {
     }
 
     private void applyRetention() throws IOException {
-        log.configure(at.config.change().isDeleted(true).retentionBytes(0).done());
+        log.configure(at.config.toBuilder().isDeleted(true).retentionBytes(0).build());
         log.maintain(log.view().endOffset(), Long.MAX_VALUE, NOW_MS);
     }
 

@@ -30,11 +30,10 @@ class CompactionProgressTest {
 
     private static final long LAG_MS = 90_000;
     private static final LogConfig WITH_DEADLINE =
-            LogConfig.DEFAULT
-                    .change()
+            LogConfig.DEFAULT.toBuilder()
                     .isCompacted(true)
                     .compaction(new CompactionRules(1, 0, LAG_MS, 0))
-                    .done();
+                    .build();
 
     @TempDir Path directory;
 
@@ -77,7 +76,7 @@ class CompactionProgressTest {
 
     @Test
     void theDeadlineRollsNothingWithoutCompaction() throws IOException {
-        LogFixture at = open(WITH_DEADLINE.change().isCompacted(false).done());
+        LogFixture at = open(WITH_DEADLINE.toBuilder().isCompacted(false).build());
         at.append(batch(1, NOW_MS));
         at.append(batch(1, NOW_MS + 2 * LAG_MS));
         at.log.tidy(Long.MAX_VALUE, NOW_MS + 2 * LAG_MS);
@@ -87,8 +86,8 @@ class CompactionProgressTest {
 
     @Test
     void jitterTakesAtMostHalfOfTheAgeAndFollowsTheSettings() throws IOException {
-        LogFixture at = open(LogConfig.DEFAULT.change().segmentJitterMs(86_400_000).done());
-        at.log.configure(at.config.change().segmentMs(2_000).done());
+        LogFixture at = open(LogConfig.DEFAULT.toBuilder().segmentJitterMs(86_400_000).build());
+        at.log.configure(at.config.toBuilder().segmentMs(2_000).build());
         for (int ms = 0; ms <= 1_000; ms += 100) {
             at.append(batch(1, NOW_MS + ms));
         }

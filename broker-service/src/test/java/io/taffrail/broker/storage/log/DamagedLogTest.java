@@ -110,7 +110,7 @@ class DamagedLogTest {
 
     @Test
     void aRepairCancelsACompactionThatSkippedTheDamage() throws IOException {
-        at.config = at.config.change().isCompacted(true).done();
+        at.config = at.config.toBuilder().isCompacted(true).build();
         fillUntilRolled();
         ByteBuffer intact = fetch(at.log, 1);
         stop();
@@ -126,12 +126,12 @@ class DamagedLogTest {
 
     @Test
     void aCompactionThatResumesInAnEmptiedSegmentReportsDamage() throws IOException {
-        at.config = at.config.change().isCompacted(true).done();
+        at.config = at.config.toBuilder().isCompacted(true).build();
         fillUntilRolled();
         stop();
         truncate(0);
         at.compacted = new Compacted(2, NOW_MS, 0);
-        at.config = at.config.change().compaction(KeyedLogs.CONFIG.compaction()).done();
+        at.config = at.config.toBuilder().compaction(KeyedLogs.CONFIG.compaction()).build();
         at.open(true);
         fillUntilRolled();
         at.sync();
@@ -195,7 +195,7 @@ class DamagedLogTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 5})
     void aTransactionInATruncatedSegmentStaysOpen(int sizeBytes) throws IOException {
-        at.config = at.config.change().isCompacted(true).done();
+        at.config = at.config.toBuilder().isCompacted(true).build();
         at.appendConfirmed(transactional(1, 0, 0, 2));
         fillUntilRolled();
         stop();

@@ -122,7 +122,7 @@ class IndexRebuildTest {
         rewrite.add(KeyedLogs.fetch(at.log, 0));
         rewrite.finish();
 
-        assertThat(compactions.place(plan, List.of(rewrite), NOW_MS)).isTrue();
+        assertThat(compactions.swapIn(plan, List.of(rewrite), NOW_MS)).isTrue();
 
         assertThat(CommittedRecords.from(at.log.view(), 0, 300)).isEqualTo(committed);
     }
@@ -132,7 +132,7 @@ class IndexRebuildTest {
         for (String name : abortedIndexes().keySet()) {
             Files.delete(at.file(name));
         }
-        at.config = at.config.change().isCompacted(true).done();
+        at.config = at.config.toBuilder().isCompacted(true).build();
         at.open(true);
 
         KeyedLogs.compact(at.log);

@@ -10,7 +10,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.WatchedDisk;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,11 +68,11 @@ class InterruptedWorkTest {
         disk.rejectDirectorySyncs(true);
         assertThatThrownBy(() -> at.log.truncateTo(0, NOW_MS))
                 .isInstanceOf(DiskFullException.class);
-        assertThat(at.append(ByteBuffer.allocate(3))).isInstanceOf(Refused.class);
-        assertThat(at.append(idempotent(7, 0, 0, 1))).isInstanceOf(Refused.class);
+        assertThat(at.append(ByteBuffer.allocate(3))).isInstanceOf(Rejected.class);
+        assertThat(at.append(idempotent(7, 0, 0, 1))).isInstanceOf(Rejected.class);
         disk.rejectDirectorySyncs(false);
 
-        assertThat(at.append(idempotent(7, 0, 1, 1))).isInstanceOf(Refused.class);
+        assertThat(at.append(idempotent(7, 0, 1, 1))).isInstanceOf(Rejected.class);
         assertThat(at.append(idempotent(7, 0, 0, 1))).isInstanceOf(Appended.class);
         assertThat(at.append(idempotent(7, 0, 1, 1))).isInstanceOf(Appended.class);
     }

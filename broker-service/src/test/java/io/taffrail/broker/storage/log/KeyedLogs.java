@@ -38,15 +38,14 @@ public final class KeyedLogs {
      * Every batch gets its own segment, compaction is always due, and tombstones are not retained.
      */
     public static final LogConfig CONFIG =
-            LogConfig.DEFAULT
-                    .change()
+            LogConfig.DEFAULT.toBuilder()
                     .isCompacted(true)
                     .isDeleted(false)
                     .indexBytes(1)
                     .segmentBytes(1 << 20)
                     .fileDeleteDelayMs(0)
                     .compaction(new CompactionRules(0, 0, Long.MAX_VALUE, 0))
-                    .done();
+                    .build();
 
     private KeyedLogs() {}
 

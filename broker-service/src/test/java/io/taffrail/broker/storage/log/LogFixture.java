@@ -1,6 +1,6 @@
 package io.taffrail.broker.storage.log;
 
-import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.read.Compacted;
@@ -60,7 +60,7 @@ public final class LogFixture {
                         logStartOffset,
                         compacted,
                         isClean,
-                        new BeforeCut() {
+                        new BeforeTruncation() {
                             @Override
                             public void lowerRecoveryPoint(long offset) {
                                 recoveryPoint = Math.min(recoveryPoint, offset);

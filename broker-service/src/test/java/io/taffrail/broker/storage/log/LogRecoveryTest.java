@@ -59,8 +59,8 @@ class LogRecoveryTest {
 
         RecoveryReport report = at.open().recoveryReport();
 
-        assertThat(report.bytesCut()).isEqualTo(half.length);
-        assertThat(report.cutAtOffset()).isEqualTo(5);
+        assertThat(report.bytesTruncated()).isEqualTo(half.length);
+        assertThat(report.truncatedAtOffset()).isEqualTo(5);
         assertThat(report.describe())
                 .contains("truncated " + half.length + " torn bytes at offset 5");
         assertThat(Files.size(log)).isEqualTo(whole);

@@ -9,7 +9,7 @@ import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.memory.SharedPool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class LogUnderLoadTest {
             assertThat(at.append(idempotent(id, 0, 0, 1))).isInstanceOf(Appended.class);
         }
 
-        assertThat(((Refused) at.append(idempotent(5, 0, 0, 1))).rejected().reason().isRetriable())
+        assertThat(((Rejected) at.append(idempotent(5, 0, 0, 1))).rejected().reason().isRetriable())
                 .isTrue();
         assertThat(at.append(idempotent(1, 0, 1, 1))).isInstanceOf(Appended.class);
         assertThat(at.append(batch(1))).isInstanceOf(Appended.class);
@@ -46,7 +46,7 @@ class LogUnderLoadTest {
         assertThat(((Appended) at.append(idempotent(2, 0, 0, 1))).isDuplicate()).isTrue();
         at.log.tidy(DAY_MS, NOW_MS + 600_000);
         // The batch that was in flight behind the rejected one does not overtake it.
-        assertThat(((Refused) at.append(idempotent(5, 0, 1, 1))).rejected().reason().isRetriable())
+        assertThat(((Rejected) at.append(idempotent(5, 0, 1, 1))).rejected().reason().isRetriable())
                 .isTrue();
         assertThat(at.append(idempotent(5, 0, 0, 1))).isInstanceOf(Appended.class);
         assertThat(at.append(idempotent(5, 0, 1, 1))).isInstanceOf(Appended.class);
@@ -70,7 +70,7 @@ class LogUnderLoadTest {
 
     @Test
     void aRetryGetsTheLogAppendTimeOfItsFirstAttempt() throws IOException {
-        at.config = at.config.change().isLogAppendTime(true).done();
+        at.config = at.config.toBuilder().isLogAppendTime(true).build();
         at.open();
         at.append(batch(3));
         at.append(idempotent(1, 0, 0, 2));
@@ -92,15 +92,15 @@ class LogUnderLoadTest {
         assertThat(at.append(batch(1, -14_182_940_000L))).isInstanceOf(Appended.class);
         at.log.close();
 
-        at.config = at.config.change().timestampBeforeMaxMs(DAY_MS).done();
+        at.config = at.config.toBuilder().timestampBeforeMaxMs(DAY_MS).build();
         at.open();
-        assertThat(at.append(batch(1, -14_182_940_000L))).isInstanceOf(Refused.class);
+        assertThat(at.append(batch(1, -14_182_940_000L))).isInstanceOf(Rejected.class);
     }
 
     @Test
     void aReadReportsTheBytesAvailableBeyondItsLimitAndItsSegment() throws IOException {
         int size = batch(10).remaining();
-        at.config = at.config.change().segmentBytes(3 * size).done();
+        at.config = at.config.toBuilder().segmentBytes(3 * size).build();
         at.open();
         for (int i = 0; i < 5; i++) {
             at.append(batch(10));

@@ -15,7 +15,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class PartitionLogTest {
     }
 
     private static ErrorCode reasonOf(AppendResult result) {
-        return ((Refused) result).rejected().reason();
+        return ((Rejected) result).rejected().reason();
     }
 
     @Test

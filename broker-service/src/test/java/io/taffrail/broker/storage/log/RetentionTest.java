@@ -117,6 +117,6 @@ class RetentionTest {
     }
 
     private static LogConfig compactedOnly(long retentionMs) {
-        return retentionMs(retentionMs).change().isDeleted(false).isCompacted(true).done();
+        return retentionMs(retentionMs).toBuilder().isDeleted(false).isCompacted(true).build();
     }
 }

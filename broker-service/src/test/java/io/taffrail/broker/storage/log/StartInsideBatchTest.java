@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.storage.WatchedDisk;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +59,7 @@ class StartInsideBatchTest {
     @Test
     void aFullDiskDoesNotMoveTheStartBack() throws IOException {
         disk.fillUp();
-        assertThat(replicate()).isInstanceOf(Refused.class);
+        assertThat(replicate()).isInstanceOf(Rejected.class);
         assertThat(follower.log.view().logStartOffset()).isEqualTo(START);
 
         disk.makeRoom();

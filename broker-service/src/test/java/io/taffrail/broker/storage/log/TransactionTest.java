@@ -12,7 +12,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
@@ -41,11 +41,11 @@ class TransactionTest {
     }
 
     private static ErrorCode reasonOf(AppendResult result) {
-        return ((Refused) result).rejected().reason();
+        return ((Rejected) result).rejected().reason();
     }
 
     private static boolean isUnconfirmed(AppendResult result) {
-        return result instanceof Refused refused && refused.isUnconfirmed();
+        return result instanceof Rejected rejected && rejected.isUnconfirmed();
     }
 
     private long openSince() {
@@ -91,7 +91,7 @@ class TransactionTest {
 
     @Test
     void aBatchThatAwaitsConfirmationIsNotModified() {
-        at.log.configure(at.config.change().isLogAppendTime(true).done());
+        at.log.configure(at.config.toBuilder().isLogAppendTime(true).build());
         ByteBuffer first = transactional(P, 0, 0, 1);
 
         assertThat(isUnconfirmed(at.append(first))).isTrue();
@@ -184,7 +184,7 @@ class TransactionTest {
 
     @Test
     void aMarkerIsAcceptedRegardlessOfTheBatchSizeLimit() {
-        at.log.configure(at.config.change().maxMessageBytes(10).done());
+        at.log.configure(at.config.toBuilder().maxMessageBytes(10).build());
         assertThat(at.mark(P, 0, COMMIT)).isEqualTo(new Appended(0, 0, -1, 0, false));
     }
 
@@ -225,7 +225,7 @@ class TransactionTest {
 
     @Test
     void retentionMayDeleteTheStartOfAnOpenTransaction() throws IOException {
-        at.log.configure(at.config.change().segmentBytes(300).retentionBytes(300).done());
+        at.log.configure(at.config.toBuilder().segmentBytes(300).retentionBytes(300).build());
         at.appendConfirmed(transactional(P, 0, 0, 1));
         for (int i = 0; i < 10; i++) {
             at.append(batch(1));

@@ -11,42 +11,42 @@ class VerifiedRangeTest {
 
     @Test
     void verifiedBytesAreNotVerifiedAgain() {
-        assertThat(proven.unprovenFrom(0, 500)).isZero();
+        assertThat(proven.unverifiedFrom(0, 500)).isZero();
         proven.add(0, 500);
-        assertThat(proven.unprovenFrom(0, 500)).isEqualTo(500);
-        assertThat(proven.unprovenFrom(100, 900)).isEqualTo(500);
-        assertThat(proven.unprovenFrom(600, 900)).isEqualTo(600);
+        assertThat(proven.unverifiedFrom(0, 500)).isEqualTo(500);
+        assertThat(proven.unverifiedFrom(100, 900)).isEqualTo(500);
+        assertThat(proven.unverifiedFrom(600, 900)).isEqualTo(600);
     }
 
     @Test
     void bytesWrittenSinceOpeningNeedNoVerification() {
-        assertThat(proven.unprovenFrom(1_000, 1_400)).isEqualTo(1_400);
+        assertThat(proven.unverifiedFrom(1_000, 1_400)).isEqualTo(1_400);
     }
 
     @Test
     void bytesWrittenAfterATruncationNeedNoVerification() {
         proven.add(0, 500);
-        proven.cut(400);
+        proven.truncate(400);
 
-        assertThat(proven.unprovenFrom(400, 900)).isEqualTo(900);
-        assertThat(proven.unprovenFrom(0, 900)).isEqualTo(900);
+        assertThat(proven.unverifiedFrom(400, 900)).isEqualTo(900);
+        assertThat(proven.unverifiedFrom(0, 900)).isEqualTo(900);
     }
 
     @Test
     void aRangeReadBeforeATruncationAndReportedAfterItChangesNothing() {
-        proven.cut(400);
+        proven.truncate(400);
         proven.add(0, 500);
         proven.add(500, 800);
 
-        assertThat(proven.unprovenFrom(0, 900)).isEqualTo(900);
-        assertThat(proven.unprovenFrom(450, 900)).isEqualTo(900);
+        assertThat(proven.unverifiedFrom(0, 900)).isEqualTo(900);
+        assertThat(proven.unverifiedFrom(450, 900)).isEqualTo(900);
     }
 
     @Test
     void aTruncationBelowTheVerifiedRangeClearsIt() {
         proven.add(500, 800);
-        proven.cut(400);
+        proven.truncate(400);
 
-        assertThat(proven.unprovenFrom(0, 400)).isZero();
+        assertThat(proven.unverifiedFrom(0, 400)).isZero();
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.LogFixture;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -56,7 +56,7 @@ class BatchValidatorTest {
         LogConfig config = timestamps(1000, 500);
 
         assertThat(validate(batchAt(NOW_MS - 1000), config)).isNull();
-        assertRefused(
+        assertRejected(
                 batchAt(NOW_MS, NOW_MS - 1001),
                 config,
                 ErrorCode.INVALID_TIMESTAMP,
@@ -68,7 +68,7 @@ class BatchValidatorTest {
         LogConfig config = timestamps(1000, 500);
 
         assertThat(validate(batchAt(NOW_MS + 500), config)).isNull();
-        assertRefused(
+        assertRejected(
                 batchAt(NOW_MS, NOW_MS + 501),
                 config,
                 ErrorCode.INVALID_TIMESTAMP,
@@ -107,7 +107,7 @@ class BatchValidatorTest {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 0x08);
 
-        assertRefused(batch, CONFIG, ErrorCode.INVALID_TIMESTAMP, "producers cannot set");
+        assertRejected(batch, CONFIG, ErrorCode.INVALID_TIMESTAMP, "producers cannot set");
     }
 
     @Test
@@ -131,7 +131,7 @@ class BatchValidatorTest {
         ByteBuffer batch = writer.build();
 
         assertThat(validate(batch, CONFIG)).isNull();
-        assertRefused(batch, compacted(), ErrorCode.INVALID_RECORD, "record 1 has no key");
+        assertRejected(batch, compacted(), ErrorCode.INVALID_RECORD, "record 1 has no key");
     }
 
     @Test
@@ -143,7 +143,7 @@ class BatchValidatorTest {
         }
         ByteBuffer batch = writer.build();
 
-        assertRefused(batch, compacted(), ErrorCode.INVALID_RECORD, "100 records are invalid");
+        assertRejected(batch, compacted(), ErrorCode.INVALID_RECORD, "100 records are invalid");
         assertThat(validator.recordFaults())
                 .hasSize(100)
                 .allMatch(fault -> fault.index() % 3 == 0)
@@ -162,7 +162,7 @@ class BatchValidatorTest {
         writer.append(NOW_MS, KEY, VALUE, List.of());
         writer.append(Long.MAX_VALUE, KEY, VALUE, List.of());
 
-        assertRefused(
+        assertRejected(
                 writer.build(), compacted(), ErrorCode.INVALID_TIMESTAMP, "record 0 has no key");
         assertThat(validator.recordFaults()).extracting(RecordFault::index).containsExactly(0, 2);
     }
@@ -180,7 +180,7 @@ class BatchValidatorTest {
         int sizeBytes = batchAt(NOW_MS).remaining();
 
         assertThat(validate(batchAt(NOW_MS), maxMessageBytes(sizeBytes))).isNull();
-        assertRefused(
+        assertRejected(
                 batchAt(NOW_MS),
                 maxMessageBytes(sizeBytes - 1),
                 ErrorCode.MESSAGE_TOO_LARGE,
@@ -192,7 +192,7 @@ class BatchValidatorTest {
         int sizeBytes = batchAt(NOW_MS).remaining();
 
         assertThat(validate(batchAt(NOW_MS), CONFIG.withSegmentBytes(sizeBytes))).isNull();
-        assertRefused(
+        assertRejected(
                 batchAt(NOW_MS),
                 CONFIG.withSegmentBytes(sizeBytes - 1),
                 ErrorCode.RECORD_LIST_TOO_LARGE,
@@ -204,24 +204,24 @@ class BatchValidatorTest {
         ByteBuffer fewer = batchAt(NOW_MS, NOW_MS);
         fewer.putInt(LAST_OFFSET_DELTA_AT, 5);
         fixCrc(fewer);
-        assertRefused(fewer, CONFIG, ErrorCode.INVALID_RECORD, "last offset delta 5");
+        assertRejected(fewer, CONFIG, ErrorCode.INVALID_RECORD, "last offset delta 5");
 
         ByteBuffer none = batchAt(NOW_MS);
         none.putInt(RECORD_COUNT_AT, 0);
         none.putInt(LAST_OFFSET_DELTA_AT, -1);
         fixCrc(none);
-        assertRefused(none, CONFIG, ErrorCode.INVALID_RECORD, "record count 0");
+        assertRejected(none, CONFIG, ErrorCode.INVALID_RECORD, "record count 0");
     }
 
     @Test
     void theCountsMustAgreeWithTheRecordsThemselves() {
         ByteBuffer more = batchAt(NOW_MS, NOW_MS);
         counts(more, 3);
-        assertRefused(more, CONFIG, ErrorCode.INVALID_RECORD, "is truncated");
+        assertRejected(more, CONFIG, ErrorCode.INVALID_RECORD, "is truncated");
 
         ByteBuffer fewer = batchAt(NOW_MS, NOW_MS);
         counts(fewer, 1);
-        assertRefused(fewer, CONFIG, ErrorCode.INVALID_RECORD, "trailing bytes after the last");
+        assertRejected(fewer, CONFIG, ErrorCode.INVALID_RECORD, "trailing bytes after the last");
     }
 
     @Test
@@ -232,7 +232,7 @@ class BatchValidatorTest {
         batch.put(deltaAt, (byte) 2); // 1, zig-zagged
         fixCrc(batch);
 
-        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "record 0 has offset delta 1");
+        assertRejected(batch, CONFIG, ErrorCode.INVALID_RECORD, "record 0 has offset delta 1");
     }
 
     @Test
@@ -241,7 +241,7 @@ class BatchValidatorTest {
         int at = batch.limit() - 1;
         batch.put(at, (byte) (batch.get(at) ^ 1));
 
-        assertRefused(batch, CONFIG, ErrorCode.CORRUPT_MESSAGE, "checksum");
+        assertRejected(batch, CONFIG, ErrorCode.CORRUPT_MESSAGE, "checksum");
     }
 
     @Test
@@ -249,14 +249,14 @@ class BatchValidatorTest {
         ByteBuffer batch = batchAt(NOW_MS);
         batch.put(MAGIC_AT, (byte) 1);
 
-        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "magic 1 is not 2");
+        assertRejected(batch, CONFIG, ErrorCode.INVALID_RECORD, "magic 1 is not 2");
     }
 
     @Test
     void controlBatchesComeFromCoordinatorsOnly() {
         ByteBuffer batch = control();
 
-        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "only coordinators");
+        assertRejected(batch, CONFIG, ErrorCode.INVALID_RECORD, "only coordinators");
         assertThat(validator.validate(batch, AppendOrigin.COORDINATOR, CONFIG, NOW_MS)).isNull();
     }
 
@@ -265,7 +265,7 @@ class BatchValidatorTest {
         ByteBuffer one = batchAt(NOW_MS);
         ByteBuffer two = ByteBuffer.allocate(2 * one.limit()).put(one).put(batchAt(NOW_MS)).flip();
 
-        assertRefused(two, CONFIG, ErrorCode.INVALID_RECORD, "exactly one batch");
+        assertRejected(two, CONFIG, ErrorCode.INVALID_RECORD, "exactly one batch");
     }
 
     @Test
@@ -273,7 +273,7 @@ class BatchValidatorTest {
         for (int length : new int[] {Integer.MIN_VALUE, -1, 0, 48, 10_000, Integer.MAX_VALUE}) {
             ByteBuffer batch = batchAt(NOW_MS);
             batch.putInt(BATCH_LENGTH_AT, length);
-            assertRefused(batch, CONFIG, ErrorCode.CORRUPT_MESSAGE, "batch length " + length);
+            assertRejected(batch, CONFIG, ErrorCode.CORRUPT_MESSAGE, "batch length " + length);
         }
     }
 
@@ -281,7 +281,7 @@ class BatchValidatorTest {
     void aBatchShorterThanItsHeaderIsRejected() {
         ByteBuffer cut = batchAt(NOW_MS).limit(BatchHeader.SIZE_BYTES - 1);
 
-        assertRefused(
+        assertRejected(
                 cut, CONFIG, ErrorCode.CORRUPT_MESSAGE, "60 bytes is too short for a record batch");
     }
 
@@ -290,7 +290,7 @@ class BatchValidatorTest {
         for (short[] pair : new short[][] {{-1, 0}, {0, -1}}) {
             var writer = new BatchWriter(Compression.NONE, 1 << 20).producer(7, pair[0], pair[1]);
             writer.append(NOW_MS, KEY, VALUE, List.of());
-            assertRefused(
+            assertRejected(
                     writer.build(), CONFIG, ErrorCode.INVALID_RECORD, "neither may be negative");
         }
     }
@@ -300,7 +300,7 @@ class BatchValidatorTest {
         var writer = new BatchWriter(Compression.NONE, 1 << 20).transactional();
         writer.append(NOW_MS, KEY, VALUE, List.of());
 
-        assertRefused(writer.build(), CONFIG, ErrorCode.INVALID_RECORD, "requires a producer id");
+        assertRejected(writer.build(), CONFIG, ErrorCode.INVALID_RECORD, "requires a producer id");
     }
 
     @Test
@@ -308,7 +308,7 @@ class BatchValidatorTest {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 0x40);
 
-        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "compaction sets it");
+        assertRejected(batch, CONFIG, ErrorCode.INVALID_RECORD, "compaction sets it");
     }
 
     @Test
@@ -316,7 +316,7 @@ class BatchValidatorTest {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 5);
 
-        assertRefused(
+        assertRejected(
                 batch,
                 CONFIG,
                 ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
@@ -331,19 +331,20 @@ class BatchValidatorTest {
                 setAttribute(batch, compression.id());
                 assertThat(validate(batch, CONFIG))
                         .as("%s", compression)
-                        .extracting(Rejected::reason)
+                        .extracting(Rejection::reason)
                         .isEqualTo(ErrorCode.INVALID_RECORD);
             }
         }
     }
 
-    private Rejected validate(ByteBuffer batch, LogConfig config) {
+    private Rejection validate(ByteBuffer batch, LogConfig config) {
         return validator.validate(batch, AppendOrigin.CLIENT, config, NOW_MS);
     }
 
-    private void assertRefused(ByteBuffer batch, LogConfig config, ErrorCode reason, String words) {
+    private void assertRejected(
+            ByteBuffer batch, LogConfig config, ErrorCode reason, String words) {
         byte[] before = batch.array().clone();
-        Rejected rejected = validate(batch, config);
+        Rejection rejected = validate(batch, config);
         assertThat(rejected).as("the verdict").isNotNull();
         assertThat(rejected.reason()).as(rejected.message()).isEqualTo(reason);
         assertThat(rejected.message()).contains(words);
@@ -379,21 +380,21 @@ class BatchValidatorTest {
     }
 
     private static LogConfig timestamps(long beforeMaxMs, long afterMaxMs) {
-        return CONFIG.change()
+        return CONFIG.toBuilder()
                 .timestampBeforeMaxMs(beforeMaxMs)
                 .timestampAfterMaxMs(afterMaxMs)
-                .done();
+                .build();
     }
 
     private static LogConfig logAppendTime() {
-        return timestamps(1000, 1000).change().isLogAppendTime(true).done();
+        return timestamps(1000, 1000).toBuilder().isLogAppendTime(true).build();
     }
 
     private static LogConfig compacted() {
-        return CONFIG.change().isDeleted(false).isCompacted(true).done();
+        return CONFIG.toBuilder().isDeleted(false).isCompacted(true).build();
     }
 
     private static LogConfig maxMessageBytes(int bytes) {
-        return CONFIG.change().maxMessageBytes(bytes).done();
+        return CONFIG.toBuilder().maxMessageBytes(bytes).build();
     }
 }

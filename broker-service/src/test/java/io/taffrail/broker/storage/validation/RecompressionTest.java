@@ -7,7 +7,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.LogFixture;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
@@ -94,11 +94,10 @@ class RecompressionTest {
     @Test
     void logAppendTimeSurvives() throws Exception {
         at.log.configure(
-                LogConfig.DEFAULT
-                        .change()
+                LogConfig.DEFAULT.toBuilder()
                         .isLogAppendTime(true)
                         .compression(StoredCompression.of(Compression.GZIP))
-                        .done());
+                        .build());
         at.append(batch(Compression.SNAPPY));
 
         var header = new BatchHeader().wrap(readBatchAt(0), 0);
@@ -110,18 +109,17 @@ class RecompressionTest {
     @Test
     void aBatchThatDecompressesBeyondTheTopicsLimitIsRejected() {
         at.log.configure(
-                LogConfig.DEFAULT
-                        .change()
+                LogConfig.DEFAULT.toBuilder()
                         .maxMessageBytes(10_000)
                         .compression(StoredCompression.of(Compression.NONE))
-                        .done());
+                        .build());
         var writer = new BatchWriter(Compression.ZSTD, 1 << 30);
         writer.append(NOW_MS, new byte[] {1}, new byte[50_000_000], List.of());
 
-        var refused = (Refused) at.append(writer.build());
+        var rejected = (Rejected) at.append(writer.build());
 
-        assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
-        assertThat(refused.rejected().message()).contains("max.message.bytes 10000");
+        assertThat(rejected.rejected().reason()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
+        assertThat(rejected.rejected().message()).contains("max.message.bytes 10000");
         assertThat(at.log.view().endOffset()).isZero();
     }
 
@@ -136,7 +134,7 @@ class RecompressionTest {
     }
 
     private void store(StoredCompression compression) {
-        at.log.configure(LogConfig.DEFAULT.change().compression(compression).done());
+        at.log.configure(LogConfig.DEFAULT.toBuilder().compression(compression).build());
     }
 
     private static ByteBuffer batch(Compression compression) {

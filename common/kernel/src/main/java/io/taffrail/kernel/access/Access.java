@@ -40,7 +40,7 @@ public interface Access {
         return false;
     }
 
-    static Access toEverything(Caller caller) {
-        return new ToEverything(caller);
+    static Access unrestricted(Caller caller) {
+        return new UnrestrictedAccess(caller);
     }
 }

@@ -14,6 +14,7 @@ public sealed interface AccessChange {
 
     /**
      * Removes the user's passwords, keys and group memberships, and revokes their tokens.
+     *
      * @param removesAcls whether the user's allow ACLs are removed too
      */
     record DeleteUser(String user, boolean removesAcls) implements AccessChange {}
@@ -41,6 +42,7 @@ public sealed interface AccessChange {
 
     /**
      * An operation that changes no metadata but is recorded in the history.
+     *
      * @param kind such as {@code RECORDS_DELETED}
      * @param resourceType such as {@code TOPIC} or {@code GROUP}
      * @param topic the affected topic, if there is exactly one

@@ -1,7 +1,7 @@
 package io.taffrail.kernel.access;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -93,10 +93,10 @@ public final class AccessImage {
     }
 
     /** Why the group's progress in the topic cannot be deleted, or null. */
-    public @Nullable Rejected queueDeletionObjection(String topic, String group) {
+    public @Nullable Rejection queueDeletionRejection(String topic, String group) {
         var id = new Webhook.Id(topic, group.substring(group.lastIndexOf(':') + 1));
         return id.group().equals(group) && webhooks.containsKey(id)
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.NON_EMPTY_GROUP,
                         "group %s belongs to %s, which would send all records again: delete the webhook instead"
                                 .formatted(group, id))
@@ -128,7 +128,7 @@ public final class AccessImage {
     }
 
     /** All ACLs that apply to the named resource, including wildcard and prefix patterns. */
-    List<Acl> aclsAbout(ResourceKind kind, String name) {
+    List<Acl> aclsFor(ResourceKind kind, String name) {
         var found = new ArrayList<Acl>();
         addTo(found, ResourcePattern.literal(kind, name));
         addTo(found, ResourcePattern.literal(kind, ResourcePattern.ANY));
@@ -162,7 +162,7 @@ public final class AccessImage {
     /** The value of the quota that applies to a client of that user, or null if there is none. */
     public @Nullable Double quota(String user, String clientId, String key) {
         QuotaLimit limit =
-                quotas.isEmpty() ? null : QuotaEntity.nearest(quotas, user, clientId, key);
+                quotas.isEmpty() ? null : QuotaEntity.mostSpecific(quotas, user, clientId, key);
         return limit == null ? null : limit.value();
     }
 
@@ -170,7 +170,7 @@ public final class AccessImage {
     public @Nullable QuotaLimit limit(String user, String clientId, QuotaKey key) {
         return quotas.isEmpty()
                 ? null
-                : QuotaEntity.nearest(quotas, user, clientId, key.wireName());
+                : QuotaEntity.mostSpecific(quotas, user, clientId, key.wireName());
     }
 
     /** The quota that applies to an address, or null if there is none. */

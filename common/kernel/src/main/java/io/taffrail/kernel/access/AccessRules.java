@@ -37,49 +37,50 @@ public final class AccessRules {
 
     /** The caller's permissions under these rules. */
     public Access of(Caller caller) {
-        boolean isFree =
+        boolean isUnrestricted =
                 !settings.areAclsOn()
                         || caller.isNode()
                         || settings.superUsers().contains(caller.principal());
-        return isFree ? Access.toEverything(caller) : new ByAcls(caller);
+        return isUnrestricted ? Access.unrestricted(caller) : new ByAcls(caller);
     }
 
     /** Whether an unauthenticated client may do more than the ACLs allow to all users. */
-    public boolean areOpenToStrangers() {
+    public boolean areOpenToAnonymous() {
         return settings.allowsWithoutAcl() || of(Caller.anonymous("")).isUnlimited();
     }
 
     /** Whether the caller may perform the operation, and the reason. */
-    public Verdict verdict(Caller caller, Operation operation, ResourceKind kind, String name) {
+    public AccessDecision decide(
+            Caller caller, Operation operation, ResourceKind kind, String name) {
         if (!settings.areAclsOn()) {
-            return new Verdict(true, Verdict.Reason.NO_AUTHORIZER, List.of());
+            return new AccessDecision(true, AccessDecision.Reason.NO_AUTHORIZER, List.of());
         }
         if (caller.isNode() || settings.superUsers().contains(caller.principal())) {
-            return new Verdict(true, Verdict.Reason.SUPER_USER, List.of());
+            return new AccessDecision(true, AccessDecision.Reason.SUPER_USER, List.of());
         }
-        List<Acl> acls = image.aclsAbout(kind, name);
+        List<Acl> acls = image.aclsFor(kind, name);
         if (acls.isEmpty()) {
             boolean needsAcl =
                     kind == ResourceKind.USER
                             || (kind == ResourceKind.TOPIC
                                     && operation == Operation.WRITE
                                     && name.equals(SCHEMAS));
-            return new Verdict(
-                    settings.allowsWithoutAcl() && !needsAcl, Verdict.Reason.NO_ACL, acls);
+            return new AccessDecision(
+                    settings.allowsWithoutAcl() && !needsAcl, AccessDecision.Reason.NO_ACL, acls);
         }
         Account account = image.account(caller.principal().name());
         var allowing = new ArrayList<Acl>();
         for (Acl acl : acls) {
-            if (acl.isAbout(caller, account) && acl.decides(operation)) {
+            if (acl.appliesTo(caller, account) && acl.coversOperation(operation)) {
                 if (!acl.isAllowed()) {
-                    return new Verdict(false, Verdict.Reason.DENIED, List.of(acl));
+                    return new AccessDecision(false, AccessDecision.Reason.DENIED, List.of(acl));
                 }
                 allowing.add(acl);
             }
         }
         return allowing.isEmpty()
-                ? new Verdict(false, Verdict.Reason.NOT_ALLOWED, acls)
-                : new Verdict(true, Verdict.Reason.ALLOWED, allowing);
+                ? new AccessDecision(false, AccessDecision.Reason.NOT_ALLOWED, acls)
+                : new AccessDecision(true, AccessDecision.Reason.ALLOWED, allowing);
     }
 
     private final class ByAcls implements Access {
@@ -97,17 +98,17 @@ public final class AccessRules {
 
         @Override
         public boolean allows(Operation operation, ResourceKind kind, String name) {
-            return verdict(caller, operation, kind, name).isAllowed();
+            return decide(caller, operation, kind, name).isAllowed();
         }
 
         @Override
         public boolean isDenied(Operation operation, ResourceKind kind, String name) {
-            return verdict(caller, operation, kind, name).reason() == Verdict.Reason.DENIED;
+            return decide(caller, operation, kind, name).reason() == AccessDecision.Reason.DENIED;
         }
 
         @Override
         public boolean isGranted(Operation operation, ResourceKind kind, String name) {
-            return verdict(caller, operation, kind, name).reason() == Verdict.Reason.ALLOWED;
+            return decide(caller, operation, kind, name).reason() == AccessDecision.Reason.ALLOWED;
         }
 
         @Override
@@ -125,8 +126,8 @@ public final class AccessRules {
             Set<ResourcePattern> patterns = new HashSet<>();
             for (Acl acl : image.acls()) {
                 String host = acl.host().split("/", 2)[0];
-                if (acl.isAbout(new Caller(other, host), image.account(user))
-                        || acl.isAbout(at(host), image.account(caller.principal().name()))) {
+                if (acl.appliesTo(new Caller(other, host), image.account(user))
+                        || acl.appliesTo(at(host), image.account(caller.principal().name()))) {
                     hosts.addAll(HostRange.boundaries(acl.host()));
                     patterns.add(acl.resource());
                 }
@@ -145,8 +146,8 @@ public final class AccessRules {
         private boolean coversOn(ResourcePattern pattern, Caller other) {
             for (String name : List.of(pattern.name(), pattern.name() + NO_NAME)) {
                 for (Operation operation : Operation.values()) {
-                    if (verdict(other, operation, pattern.kind(), name).isAllowed()
-                            && !verdict(at(other.host()), operation, pattern.kind(), name)
+                    if (decide(other, operation, pattern.kind(), name).isAllowed()
+                            && !decide(at(other.host()), operation, pattern.kind(), name)
                                     .isAllowed()) {
                         return false;
                     }
@@ -166,8 +167,8 @@ public final class AccessRules {
             for (Acl acl : image.acls()) {
                 boolean counts =
                         acl.resource().kind() == kind
-                                && acl.isAbout(caller, account)
-                                && acl.decides(operation);
+                                && acl.appliesTo(caller, account)
+                                && acl.coversOperation(operation);
                 if (counts) {
                     (acl.isAllowed() ? allowed : denied).add(acl.resource());
                 }

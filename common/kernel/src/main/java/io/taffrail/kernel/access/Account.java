@@ -5,6 +5,7 @@ import java.util.Set;
 
 /**
  * The stored state of a user other than passwords and keys, of which the user may have none.
+ *
  * @param groups the groups that an administrator has added the user to
  * @param deletedMs when the user was last deleted; external tokens issued until then are invalid
  * @param signedOut the dashboard sessions that were ended, with the time at which each would expire

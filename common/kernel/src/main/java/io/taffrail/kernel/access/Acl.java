@@ -2,6 +2,7 @@ package io.taffrail.kernel.access;
 
 /**
  * One entry of an access control list.
+ *
  * @param principal {@link Principal#EVERYONE} for all users
  * @param host an address, a range such as {@code 10.0.0.0/8}, or {@code *} for all
  * @param isAllowed whether it allows or denies; a denial takes precedence
@@ -14,7 +15,7 @@ public record Acl(
         boolean isAllowed) {
 
     /** Whether the ACL applies to this caller, regardless of the operation. */
-    boolean isAbout(Caller caller, Account account) {
+    boolean appliesTo(Caller caller, Account account) {
         boolean isOfGroup =
                 principal.type().equals(Principal.GROUP)
                         && (caller.groups().contains(principal.name())
@@ -30,9 +31,9 @@ public record Acl(
      * Whether the ACL applies to that operation. An allow ACL also covers implied operations, and a
      * deny ACL does not.
      */
-    boolean decides(Operation asked) {
+    boolean coversOperation(Operation requested) {
         return isAllowed
-                ? asked.impliedBy().contains(operation)
-                : operation == asked || operation == Operation.ALL;
+                ? requested.impliedBy().contains(operation)
+                : operation == requested || operation == Operation.ALL;
     }
 }

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects ACLs, as Kafka's filters do. A null field matches anything.
+ *
  * @param patterns the pattern types to compare the name with
  * @param name the resource name, or the prefix of an ACL
  * @param isAllowed whether the ACL allows or denies

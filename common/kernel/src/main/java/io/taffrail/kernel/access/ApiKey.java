@@ -2,9 +2,10 @@ package io.taffrail.kernel.access;
 
 /**
  * A secret with which a program authenticates as a user over HTTP.
+ *
  * @param id the public first part of the key
  * @param secretHash the SHA-256 of the rest in Base64, which needs no salt because the secret is
- * random
+ *     random
  * @param expiresMs the expiry time, or {@link #NEVER}
  * @param lastUsedMs 0 if unknown; updated at most once an hour
  */

@@ -4,6 +4,7 @@ import java.util.Set;
 
 /**
  * The origin of a request, through any API.
+ *
  * @param host the client's address, such as {@code 10.0.0.7}
  * @param groups the groups in the caller's token; {@link Account} has the others
  */

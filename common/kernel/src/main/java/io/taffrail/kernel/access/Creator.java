@@ -43,11 +43,11 @@ public record Creator(Caller caller, long authorizedMs) {
     /**
      * Why the work must not run regardless of ACLs, or null. A password change does not stop it.
      */
-    public @Nullable String objection(Unauthenticated policy, AccessImage users) {
+    public @Nullable String rejection(Unauthenticated policy, AccessImage users) {
         if (isUnauthenticated() && policy == Unauthenticated.REJECTED) {
             return "it was configured without authentication, which is now required";
         }
-        return Origin.external(authorizedMs, Set.of()).holds(users, caller.principal().name())
+        return Origin.external(authorizedMs, Set.of()).isValid(users, caller.principal().name())
                 ? null
                 : "the creator %s was deleted".formatted(caller.principal());
     }

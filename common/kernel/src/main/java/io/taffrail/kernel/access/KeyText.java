@@ -21,7 +21,7 @@ public record KeyText(String id, String secret) {
     /**
      * @param random an unpredictable source, such as a {@link java.security.SecureRandom}
      */
-    public static KeyText make(RandomGenerator random) {
+    public static KeyText generate(RandomGenerator random) {
         return new KeyText(text(random, ID_BYTES), text(random, SECRET_BYTES));
     }
 
@@ -35,16 +35,16 @@ public record KeyText(String id, String secret) {
     }
 
     /** The form in which the cluster stores the key. */
-    public ApiKey kept(String user, long createdMs, long expiresMs) {
+    public ApiKey toStored(String user, long createdMs, long expiresMs) {
         return new ApiKey(id, user, secretHash(), createdMs, expiresMs);
     }
 
     /** Whether this key matches the stored one, and has not expired. */
-    public boolean opens(ApiKey kept, long nowMs) {
-        boolean isRight =
-                MessageDigest.isEqual(bytes(secretHash()), bytes(kept.secretHash()))
-                        && id.equals(kept.id());
-        return isRight && nowMs < kept.expiresMs();
+    public boolean matches(ApiKey stored, long nowMs) {
+        boolean isMatch =
+                MessageDigest.isEqual(bytes(secretHash()), bytes(stored.secretHash()))
+                        && id.equals(stored.id());
+        return isMatch && nowMs < stored.expiresMs();
     }
 
     private String secretHash() {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /**
  * The credential from which an API key, a browser token or a login was derived. The derived
  * credential is valid only as long as its origin.
+ *
  * @param reference the fingerprint of the password, or the id of the API key
  * @param session the id of the dashboard session through which it was created, or empty
  * @param issuedMs when an external issuer authenticated the user
@@ -55,7 +56,7 @@ public record Origin(
      * Whether the origin has not been revoked. A key's own origin needs no check, because the key
      * is deleted with it.
      */
-    public boolean holds(AccessImage users, String user) {
+    public boolean isValid(AccessImage users, String user) {
         Account account = users.account(user);
         return !account.signedOut().containsKey(session)
                 && switch (kind) {

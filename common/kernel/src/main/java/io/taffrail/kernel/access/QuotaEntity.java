@@ -18,12 +18,12 @@ public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nul
     public static final String DEFAULT = "";
 
     /** The quota for a client, from the most specific entity that has one; null if none does. */
-    static @Nullable QuotaLimit nearest(
+    static @Nullable QuotaLimit mostSpecific(
             Map<QuotaEntity, ? extends Map<String, Double>> quotas,
             String user,
             String clientId,
             String key) {
-        for (QuotaEntity entity : nearestFirst(user, clientId)) {
+        for (QuotaEntity entity : inPrecedenceOrder(user, clientId)) {
             Map<String, Double> own = quotas.get(entity);
             Double value = own == null ? null : own.get(key);
             if (value != null) {
@@ -60,7 +60,7 @@ public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nul
         return null;
     }
 
-    private static List<QuotaEntity> nearestFirst(String user, String clientId) {
+    private static List<QuotaEntity> inPrecedenceOrder(String user, String clientId) {
         var entities = new ArrayList<QuotaEntity>();
         for (String userPart : List.of(user, DEFAULT)) {
             entities.add(new QuotaEntity(userPart, clientId, null));

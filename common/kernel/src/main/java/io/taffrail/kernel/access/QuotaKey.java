@@ -15,12 +15,12 @@ public enum QuotaKey {
 
     private final String wireName;
     private final boolean isOfAddresses;
-    private final boolean isWhole;
+    private final boolean isInteger;
 
-    QuotaKey(String wireName, boolean isOfAddresses, boolean isWhole) {
+    QuotaKey(String wireName, boolean isOfAddresses, boolean isInteger) {
         this.wireName = wireName;
         this.isOfAddresses = isOfAddresses;
-        this.isWhole = isWhole;
+        this.isInteger = isInteger;
     }
 
     /** The name in requests and stored metadata; it must not change. */
@@ -34,8 +34,8 @@ public enum QuotaKey {
     }
 
     /** Whether its value must be an integer. */
-    public boolean isWhole() {
-        return isWhole;
+    public boolean isInteger() {
+        return isInteger;
     }
 
     /** Null for an unknown name. */

@@ -4,6 +4,7 @@ import java.util.Comparator;
 
 /**
  * The resources that an ACL applies to.
+ *
  * @param isPrefix whether it matches all names with this prefix instead of one literal name
  * @param name a literal {@link #ANY} matches all resources
  */
@@ -21,8 +22,8 @@ public record ResourcePattern(ResourceKind kind, boolean isPrefix, String name)
         return new ResourcePattern(kind, false, name);
     }
 
-    public static ResourcePattern prefix(ResourceKind kind, String beginning) {
-        return new ResourcePattern(kind, true, beginning);
+    public static ResourcePattern prefix(ResourceKind kind, String prefix) {
+        return new ResourcePattern(kind, true, prefix);
     }
 
     public boolean isAny() {

@@ -6,6 +6,7 @@ import java.util.UUID;
 
 /**
  * A webhook, which sends a topic's records to a URL on behalf of a user.
+ *
  * @param revision identifies this definition, and is replaced by every change
  * @param authorizedMs when the creator last confirmed the URL
  * @param secrets the current one first

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * An entry of {@link RebalanceConfigs#MEMBERS}: a process with all three roles. Entries are only
  * appended. The first entry with a broker ID owns that ID, and the last with an address owns that
  * address.
+ *
  * @param port the port of its controller's quorum listener
  */
 public record JoinedNode(int brokerId, String host, int port) {

@@ -1,11 +1,11 @@
 package io.taffrail.kernel.balance;
 
-import io.taffrail.kernel.balance.Layout.Host;
-import io.taffrail.kernel.balance.Layout.Item;
 import io.taffrail.kernel.balance.RebalancePlan.Broker;
 import io.taffrail.kernel.balance.RebalancePlan.Move;
 import io.taffrail.kernel.balance.RebalancePlan.Partition;
 import io.taffrail.kernel.balance.RebalancePlan.Use;
+import io.taffrail.kernel.balance.ReplicaLayout.Host;
+import io.taffrail.kernel.balance.ReplicaLayout.Item;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,14 +41,14 @@ public final class RebalancePlanner {
     private static final Comparator<Host> BY_BYTES =
             Comparator.<Host>comparingLong(host -> host.bytes).thenComparingInt(host -> host.id);
 
-    private final Layout layout;
+    private final ReplicaLayout layout;
     private final List<Partition> unplaced = new ArrayList<>();
     private final List<Item> placed = new ArrayList<>();
     private double averageCount;
     private double averageBytes;
 
     private RebalancePlanner(List<Broker> brokers, List<Partition> partitions) {
-        this.layout = new Layout(brokers, partitions);
+        this.layout = new ReplicaLayout(brokers, partitions);
     }
 
     /** Creates the missing replicas, and balances the cluster. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rebalance in progress. Its moves are ordinary reassignments.
+ *
  * @param bytes the planned number of bytes to copy
  * @param replicationFactor the factor to which the rebalance raises all topics, or 0
  * @param minInSync the cluster's {@code min.insync.replicas} afterwards, or 0 to leave it unchanged

@@ -1,7 +1,7 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.any;
-import static io.taffrail.kernel.config.ConfigBound.anyOf;
+import static io.taffrail.kernel.config.ConfigConstraint.any;
+import static io.taffrail.kernel.config.ConfigConstraint.anyOf;
 import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
@@ -65,19 +65,21 @@ public final class AccessConfigs {
 
     /**
      * The access rules in effect on a node.
+     *
      * @param properties the settings in the node's properties file
      */
     public static AccessRules rules(MetadataImage image, Map<String, String> properties) {
         List<Map<String, String>> files =
                 List.of(properties, image.configs(ConfigResource.CONTROLLERS));
-        List<Map<String, String>> closed = files.stream().filter(AccessConfigs::isOn).toList();
-        if (closed.isEmpty()) {
+        List<Map<String, String>> enforcing = files.stream().filter(AccessConfigs::isOn).toList();
+        if (enforcing.isEmpty()) {
             return AccessRules.NONE;
         }
         Set<Principal> superUsers = new HashSet<>();
-        closed.forEach(file -> superUsers.addAll(superUsers(file.getOrDefault(SUPER_USERS, ""))));
+        enforcing.forEach(
+                file -> superUsers.addAll(superUsers(file.getOrDefault(SUPER_USERS, ""))));
         boolean allowsWithoutAcl =
-                closed.stream()
+                enforcing.stream()
                         .allMatch(file ->
                                 Boolean.parseBoolean(file.get(ALLOW_EVERYONE_IF_NO_ACL_FOUND)));
         return new AccessRules(

@@ -19,7 +19,7 @@ public final class AlertConfigs {
                 LAG_MS,
                 ConfigType.LIST,
                 "",
-                new ConfigBound.GroupDurations(),
+                new ConfigConstraint.GroupDurations(),
                 "The lag thresholds of alerts in milliseconds, such as billing=30000,*=900000. Each entry replaces that of taffrail.alerts.lag for the same group.");
     }
 
@@ -28,7 +28,7 @@ public final class AlertConfigs {
         return parse(cluster.brokerValue(LAG_MS).value());
     }
 
-    static Optional<String> objection(String value) {
+    static Optional<String> violation(String value) {
         return value.isBlank() || parse(value).size() == value.split(",", -1).length
                 ? Optional.empty()
                 : Optional.of(

@@ -1,17 +1,17 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.any;
-import static io.taffrail.kernel.config.ConfigBound.atLeast;
-import static io.taffrail.kernel.config.ConfigBound.between;
-import static io.taffrail.kernel.config.ConfigBound.oneOf;
+import static io.taffrail.kernel.config.ConfigConstraint.any;
+import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
+import static io.taffrail.kernel.config.ConfigConstraint.between;
+import static io.taffrail.kernel.config.ConfigConstraint.oneOf;
 import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
 import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.LONG;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
 import io.taffrail.kernel.config.ConfigKey.Synonym;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ public final class BrokerConfigs {
      * listener.name.clients.ssl.client.auth}.
      */
     public static @Nullable ConfigKey find(String name) {
-        return CATALOGUE.find(ListenerConfigs.general(name));
+        return CATALOGUE.find(ListenerConfigs.withoutListenerPrefix(name));
     }
 
     /** The setting of that name, which must exist. For names that are constants in the code. */
@@ -91,43 +91,43 @@ public final class BrokerConfigs {
     }
 
     /** The first rejection among these settings, or empty if all are valid. */
-    public static Optional<Rejected> refusal(Map<String, String> settings) {
+    public static Optional<Rejection> rejection(Map<String, String> settings) {
         for (var setting : settings.entrySet()) {
             ConfigKey key = find(setting.getKey());
-            Optional<Rejected> refusal =
+            Optional<Rejection> rejection =
                     key == null || key.use() == ConfigUse.TOLD
                             ? unknown(setting.getKey())
-                            : key.refusal(setting.getValue());
-            if (refusal.isPresent()) {
-                return refusal;
+                            : key.rejection(setting.getValue());
+            if (rejection.isPresent()) {
+                return rejection;
             }
         }
         return Optional.empty();
     }
 
     /** The first rejection among settings that are to be changed dynamically, or empty. */
-    public static Optional<Rejected> refusalOfChange(Map<String, String> settings) {
+    public static Optional<Rejection> dynamicChangeRejection(Map<String, String> settings) {
         for (String name : settings.keySet()) {
             ConfigKey key = find(name);
             ConfigUse use = key == null ? ConfigUse.TOLD : key.use();
             if (use != ConfigUse.TOLD && !use.isChangeable()) {
-                return refused(
+                return rejected(
                         "%s cannot be changed dynamically: set it in the brokers' properties files and restart them",
                         name);
             }
         }
-        return refusal(settings);
+        return rejection(settings);
     }
 
-    private static Optional<Rejected> unknown(String name) {
-        String remedy = AbsentConfigs.remedy(name);
+    private static Optional<Rejection> unknown(String name) {
+        String remedy = UnsupportedConfigs.remedy(name);
         return remedy == null
-                ? refused("%s is not a broker setting: check the name", name)
-                : refused("%s cannot be set here: %s", name, remedy);
+                ? rejected("%s is not a broker setting: check the name", name)
+                : rejected("%s cannot be set here: %s", name, remedy);
     }
 
-    private static Optional<Rejected> refused(String message, Object... values) {
-        return Optional.of(new Rejected(ErrorCode.INVALID_CONFIG, message.formatted(values)));
+    private static Optional<Rejection> rejected(String message, Object... values) {
+        return Optional.of(new Rejection(ErrorCode.INVALID_CONFIG, message.formatted(values)));
     }
 
     private static ConfigCatalogue catalogue() {
@@ -240,7 +240,7 @@ public final class BrokerConfigs {
         AlertConfigs.addTo(catalogue);
         CleanerConfigs.addTo(catalogue);
         RebalanceConfigs.addTo(catalogue);
-        UnneededConfigs.addTo(catalogue);
+        IgnoredConfigs.addTo(catalogue);
         NodeFacts.addTo(catalogue);
         for (ConfigKey topicKey : TopicConfigs.all().keys()) {
             for (Synonym synonym : topicKey.brokerSynonyms()) {
@@ -257,7 +257,7 @@ public final class BrokerConfigs {
                 synonym.name(),
                 topicKey.type(),
                 sameUnit ? topicKey.defaultValue() : inUnitsOf(synonym, topicKey.defaultValue()),
-                topicKey.bound(),
+                topicKey.constraint(),
                 "The default of %s%s: %s"
                         .formatted(
                                 topicKey.name(),
@@ -325,7 +325,7 @@ public final class BrokerConfigs {
      */
     public static Map<String, String> ofCluster(Map<String, String> properties) {
         Map<String, String> known = known(properties);
-        known.keySet().removeIf(ListenerConfigs::contain);
+        known.keySet().removeIf(ListenerConfigs::contains);
         return known;
     }
 

@@ -1,8 +1,8 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.any;
-import static io.taffrail.kernel.config.ConfigBound.atLeast;
-import static io.taffrail.kernel.config.ConfigBound.between;
+import static io.taffrail.kernel.config.ConfigConstraint.any;
+import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
+import static io.taffrail.kernel.config.ConfigConstraint.between;
 import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
 import static io.taffrail.kernel.config.ConfigType.DOUBLE;
 import static io.taffrail.kernel.config.ConfigType.INT;

@@ -210,7 +210,7 @@ public final class ClusterSettings {
     }
 
     /** Why a broker must not be removed: a value applies only because of it. */
-    public static Optional<String> removalObjection(MetadataImage image, int brokerId) {
+    public static Optional<String> removalRejection(MetadataImage image, int brokerId) {
         for (DataSetting setting : DataSetting.ALL) {
             String applied = image.configs(RESOLVED).get(setting.name());
             Map<Integer, @Nullable String> values = values(image, setting);
@@ -241,7 +241,7 @@ public final class ClusterSettings {
      *
      * @param properties null from a release that supports no level above 6
      */
-    public static Optional<String> joinObjection(
+    public static Optional<String> joinRejection(
             MetadataImage image, @Nullable Map<String, String> properties) {
         if (properties == null) {
             // Its controller could become a voter, and would then stop on the metadata.

@@ -51,7 +51,7 @@ public final class ConfigCatalogue {
                 String name,
                 ConfigType type,
                 Object defaultValue,
-                ConfigBound bound,
+                ConfigConstraint constraint,
                 String documentation,
                 Object... synonymsAndFactors) {
             return with(
@@ -59,7 +59,7 @@ public final class ConfigCatalogue {
                             name,
                             type,
                             defaultValue.toString(),
-                            bound,
+                            constraint,
                             documentation,
                             synonyms(synonymsAndFactors)));
         }

@@ -1,24 +1,25 @@
 package io.taffrail.kernel.config;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
  * The definition of one setting.
+ *
  * @param defaultValue the value if it is not set
  * @param documentation the description for users
  * @param brokerSynonyms the broker settings that provide a topic setting's default, in order of
- * precedence; empty for broker settings
+ *     precedence; empty for broker settings
  * @param use whether it has an effect, and when it can be changed
  */
 public record ConfigKey(
         String name,
         ConfigType type,
         String defaultValue,
-        ConfigBound bound,
+        ConfigConstraint constraint,
         String documentation,
         List<Synonym> brokerSynonyms,
         ConfigUse use) {
@@ -28,14 +29,14 @@ public record ConfigKey(
             String name,
             ConfigType type,
             String defaultValue,
-            ConfigBound bound,
+            ConfigConstraint constraint,
             String documentation,
             List<Synonym> brokerSynonyms) {
         this(
                 name,
                 type,
                 defaultValue,
-                bound,
+                constraint,
                 documentation,
                 brokerSynonyms,
                 ConfigUse.WHILE_RUNNING);
@@ -43,8 +44,9 @@ public record ConfigKey(
 
     /**
      * Another setting that provides this one's value.
+     *
      * @param factor converts the synonym's unit to this setting's: 60000 from minutes to
-     * milliseconds
+     *     milliseconds
      */
     public record Synonym(String name, long factor) {
 
@@ -70,8 +72,8 @@ public record ConfigKey(
      */
     public String canonical(String value) {
         String text = value.strip();
-        boolean isTruth = text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false");
-        return type == ConfigType.BOOLEAN && isTruth ? text.toLowerCase(Locale.ROOT) : value;
+        boolean isBoolean = text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false");
+        return type == ConfigType.BOOLEAN && isBoolean ? text.toLowerCase(Locale.ROOT) : value;
     }
 
     /** Whether the value must be kept out of responses and logs. */
@@ -80,13 +82,13 @@ public record ConfigKey(
     }
 
     /** The rejection of that value, or empty if it is valid. */
-    public Optional<Rejected> refusal(String value) {
-        Optional<String> objection =
+    public Optional<Rejection> rejection(String value) {
+        Optional<String> rejection =
                 isOfType(value)
-                        ? bound.objection(type, value.strip())
+                        ? constraint.violation(type, value.strip())
                         : Optional.of("is not " + description());
-        return objection.map(text ->
-                new Rejected(ErrorCode.INVALID_CONFIG, "%s %s %s".formatted(name, value, text)));
+        return rejection.map(text ->
+                new Rejection(ErrorCode.INVALID_CONFIG, "%s %s %s".formatted(name, value, text)));
     }
 
     private boolean isOfType(String value) {

@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * The current value of a setting.
+ *
  * @param candidates the values from all sources, with the effective one first and the default last
  */
 public record ConfigValue(ConfigKey key, List<Candidate> candidates) {

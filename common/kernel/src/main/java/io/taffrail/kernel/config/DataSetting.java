@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A broker setting that determines what happens to data, and so has one value in the whole cluster.
+ *
  * @param synonyms its names, in order of precedence
  * @param choice which of two values applies when nodes disagree
  * @param isOfLogs whether brokers apply it; otherwise controllers or gateways do
@@ -95,7 +96,9 @@ record DataSetting(ConfigKey key, List<Synonym> synonyms, Choice choice, boolean
         for (Synonym synonym : synonyms) {
             String given = settings.get(synonym.name());
             if (given != null
-                    && BrokerConfigs.key(synonym.name()).refusal(key.canonical(given)).isEmpty()) {
+                    && BrokerConfigs.key(synonym.name())
+                            .rejection(key.canonical(given))
+                            .isEmpty()) {
                 return normalize(synonym.convert(key.canonical(given).strip()));
             }
         }

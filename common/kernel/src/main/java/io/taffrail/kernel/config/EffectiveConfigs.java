@@ -114,9 +114,9 @@ public final class EffectiveConfigs {
             return value;
         }
         var candidates = new ArrayList<>(value.candidates());
-        Candidate usual = candidates.removeLast();
+        Candidate fallback = candidates.removeLast();
         candidates.removeIf(each -> !required.allows(each.value(), each.source()));
-        candidates.add(new Candidate(usual.name(), required.value(), ConfigSource.DEFAULT));
+        candidates.add(new Candidate(fallback.name(), required.value(), ConfigSource.DEFAULT));
         return new ConfigValue(key, candidates);
     }
 

@@ -1,10 +1,10 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.atLeast;
+import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
 import static io.taffrail.kernel.config.ConfigType.INT;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class GroupConfigs {
     /**
      * The names of a group setting and of the broker settings for its default, minimum and maximum.
      */
-    public record Bounds(String key, String ofAllGroups, String min, String max) {
+    public record Limits(String key, String brokerDefault, String min, String max) {
 
         /** Clamps the value to the broker's limits, which may have changed since it was set. */
         public int clamp(int value, EffectiveConfigs broker) {
@@ -31,24 +31,24 @@ public final class GroupConfigs {
         }
     }
 
-    public static final Bounds SESSION_TIMEOUT =
-            new Bounds(
+    public static final Limits SESSION_TIMEOUT =
+            new Limits(
                     SESSION_TIMEOUT_MS,
                     CoordinatorConfigs.CONSUMER_SESSION_TIMEOUT_MS,
                     CoordinatorConfigs.CONSUMER_MIN_SESSION_TIMEOUT_MS,
                     CoordinatorConfigs.CONSUMER_MAX_SESSION_TIMEOUT_MS);
 
-    public static final Bounds HEARTBEAT_INTERVAL =
-            new Bounds(
+    public static final Limits HEARTBEAT_INTERVAL =
+            new Limits(
                     HEARTBEAT_INTERVAL_MS,
                     CoordinatorConfigs.CONSUMER_HEARTBEAT_INTERVAL_MS,
                     CoordinatorConfigs.CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
                     CoordinatorConfigs.CONSUMER_MAX_HEARTBEAT_INTERVAL_MS);
 
-    private static final List<Bounds> BOUNDED =
+    private static final List<Limits> LIMITED =
             Stream.concat(
                             Stream.of(SESSION_TIMEOUT, HEARTBEAT_INTERVAL),
-                            ShareConfigs.bounded().stream())
+                            ShareConfigs.limited().stream())
                     .toList();
 
     private static final ConfigCatalogue CATALOGUE =
@@ -97,52 +97,53 @@ public final class GroupConfigs {
 
     /**
      * The first rejection among a group's overrides, or empty if all are valid.
+     *
      * @param cluster provides the limits
      */
-    public static Optional<Rejected> refusal(
+    public static Optional<Rejection> rejection(
             Map<String, String> settings, EffectiveConfigs cluster) {
         for (var setting : settings.entrySet()) {
             ConfigKey key = CATALOGUE.find(setting.getKey());
-            Optional<Rejected> refusal =
-                    key == null ? unknown(setting.getKey()) : key.refusal(setting.getValue());
-            if (refusal.isPresent()) {
-                return refusal;
+            Optional<Rejection> rejection =
+                    key == null ? unknown(setting.getKey()) : key.rejection(setting.getValue());
+            if (rejection.isPresent()) {
+                return rejection;
             }
         }
-        for (Bounds bounds : BOUNDED) {
-            String value = settings.get(bounds.key());
-            Optional<Rejected> outside =
-                    value == null ? Optional.empty() : outside(bounds, value, cluster);
+        for (Limits limits : LIMITED) {
+            String value = settings.get(limits.key());
+            Optional<Rejection> outside =
+                    value == null ? Optional.empty() : outside(limits, value, cluster);
             if (outside.isPresent()) {
                 return outside;
             }
         }
-        return ShareConfigs.objection(settings, cluster).flatMap(why -> refused("%s", why));
+        return ShareConfigs.violation(settings, cluster).flatMap(why -> rejected("%s", why));
     }
 
-    private static Optional<Rejected> outside(
-            Bounds bounds, String text, EffectiveConfigs cluster) {
+    private static Optional<Rejection> outside(
+            Limits limits, String text, EffectiveConfigs cluster) {
         int value = Integer.parseInt(text.strip());
-        if (value < cluster.brokerInt(bounds.min())) {
-            return refused(
+        if (value < cluster.brokerInt(limits.min())) {
+            return rejected(
                     "%s %d is below %s %d: increase it",
-                    bounds.key(), value, bounds.min(), cluster.brokerInt(bounds.min()));
+                    limits.key(), value, limits.min(), cluster.brokerInt(limits.min()));
         }
-        if (value > cluster.brokerInt(bounds.max())) {
-            return refused(
+        if (value > cluster.brokerInt(limits.max())) {
+            return rejected(
                     "%s %d is above %s %d: decrease it",
-                    bounds.key(), value, bounds.max(), cluster.brokerInt(bounds.max()));
+                    limits.key(), value, limits.max(), cluster.brokerInt(limits.max()));
         }
         return Optional.empty();
     }
 
-    private static Optional<Rejected> unknown(String name) {
+    private static Optional<Rejection> unknown(String name) {
         return name.startsWith("streams.")
-                ? refused("%s cannot be set: streams groups are not supported", name)
-                : refused("%s is not a group setting: check the name", name);
+                ? rejected("%s cannot be set: streams groups are not supported", name)
+                : rejected("%s is not a group setting: check the name", name);
     }
 
-    private static Optional<Rejected> refused(String message, Object... values) {
-        return Optional.of(new Rejected(ErrorCode.INVALID_CONFIG, message.formatted(values)));
+    private static Optional<Rejection> rejected(String message, Object... values) {
+        return Optional.of(new Rejection(ErrorCode.INVALID_CONFIG, message.formatted(values)));
     }
 }

@@ -1,9 +1,9 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.any;
-import static io.taffrail.kernel.config.ConfigBound.anyOf;
-import static io.taffrail.kernel.config.ConfigBound.atLeast;
-import static io.taffrail.kernel.config.ConfigBound.oneOf;
+import static io.taffrail.kernel.config.ConfigConstraint.any;
+import static io.taffrail.kernel.config.ConfigConstraint.anyOf;
+import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
+import static io.taffrail.kernel.config.ConfigConstraint.oneOf;
 import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.LIST;
 import static io.taffrail.kernel.config.ConfigType.LONG;
@@ -52,15 +52,15 @@ public final class ListenerConfigs {
     }
 
     /** Whether it is a listener setting, with or without a listener prefix. */
-    public static boolean contain(String name) {
-        return CATALOGUE.find(general(name)) != null;
+    public static boolean contains(String name) {
+        return CATALOGUE.find(withoutListenerPrefix(name)) != null;
     }
 
     /**
      * Strips the listener prefix: {@code ssl.client.auth} for {@code
      * listener.name.clients.ssl.client.auth}. Other names are unchanged.
      */
-    static String general(String name) {
+    static String withoutListenerPrefix(String name) {
         if (!name.startsWith(PREFIX)) {
             return name;
         }
@@ -329,14 +329,14 @@ public final class ListenerConfigs {
             String name,
             ConfigType type,
             String defaultValue,
-            ConfigBound bound,
+            ConfigConstraint constraint,
             String documentation) {
         all.with(
                 new ConfigKey(
                         name,
                         type,
                         defaultValue,
-                        bound,
+                        constraint,
                         documentation,
                         List.of(),
                         ConfigUse.AT_START));

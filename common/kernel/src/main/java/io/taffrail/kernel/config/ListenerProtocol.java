@@ -12,11 +12,11 @@ public enum ListenerProtocol {
     SASL_SSL(true, true);
 
     private final boolean isEncrypted;
-    private final boolean hasPasswords;
+    private final boolean usesSasl;
 
-    ListenerProtocol(boolean isEncrypted, boolean hasPasswords) {
+    ListenerProtocol(boolean isEncrypted, boolean usesSasl) {
         this.isEncrypted = isEncrypted;
-        this.hasPasswords = hasPasswords;
+        this.usesSasl = usesSasl;
     }
 
     public boolean isEncrypted() {
@@ -24,8 +24,8 @@ public enum ListenerProtocol {
     }
 
     /** Whether clients must first authenticate with SASL. */
-    public boolean hasPasswords() {
-        return hasPasswords;
+    public boolean usesSasl() {
+        return usesSasl;
     }
 
     public static Optional<ListenerProtocol> of(String name) {

@@ -28,13 +28,13 @@ public final class ListenerSettings {
     }
 
     /** The configured name of the inter-broker listener. */
-    public String own() {
+    public String interBrokerListener() {
         String named = get(ListenerConfigs.INTER_BROKER_LISTENER_NAME);
         return named.isBlank() ? Endpoint.KAFKA : named.strip().toUpperCase(Locale.ROOT);
     }
 
     /** The configured name of the controller listener. */
-    public String ofControllers() {
+    public String controllerListener() {
         return words(get(ListenerConfigs.CONTROLLER_LISTENER_NAMES)).stream()
                 .findFirst()
                 .orElse("CONTROLLER");
@@ -62,9 +62,9 @@ public final class ListenerSettings {
     }
 
     /** Whether every client of the listener must authenticate, with SASL or a certificate. */
-    public boolean knowsClients(String listener) {
+    public boolean authenticatesClients(String listener) {
         ListenerProtocol protocol = protocol(listener);
-        return protocol.hasPasswords()
+        return protocol.usesSasl()
                 || protocol == ListenerProtocol.SSL
                         && get(listener, ListenerConfigs.SSL_CLIENT_AUTH).equals("required");
     }
@@ -92,15 +92,16 @@ public final class ListenerSettings {
 
     /**
      * A listener's non-default settings, for a library that parses settings itself.
+     *
      * @param mechanism null for settings that are not specific to a mechanism
-     * @param beginning the prefix of the names to include
+     * @param prefix the prefix of the names to include
      */
-    public Map<String, String> given(
-            String listener, @Nullable String mechanism, String beginning) {
+    public Map<String, String> nonDefaults(
+            String listener, @Nullable String mechanism, String prefix) {
         Map<String, String> given = new TreeMap<>();
         for (ConfigKey key : ListenerConfigs.all().keys()) {
             String name = key.name();
-            if (name.startsWith(beginning)) {
+            if (name.startsWith(prefix)) {
                 String value =
                         mechanism == null ? get(listener, name) : get(listener, mechanism, name);
                 if (!value.equals(key.defaultValue())) {

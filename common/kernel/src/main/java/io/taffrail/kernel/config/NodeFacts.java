@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's identity and addresses, under the setting names that Kafka's tools request.
+ *
  * @param listeners the bound addresses, each {@code NAME://host:port}
  * @param advertised the advertised addresses, in the same form
  * @param logDirectories empty for a gateway
@@ -24,31 +25,32 @@ public record NodeFacts(
         List<String> logDirectories) {
 
     static void addTo(ConfigCatalogue.Builder catalogue) {
-        told(catalogue, "node.id", INT, "The id of this node.");
-        told(catalogue, "broker.id", INT, "The id of this node, under its older name.");
-        told(catalogue, "broker.rack", STRING, "The rack of this node.");
-        told(catalogue, "process.roles", LIST, "The roles of this node.");
-        told(
+        addReadOnly(catalogue, "node.id", INT, "The id of this node.");
+        addReadOnly(catalogue, "broker.id", INT, "The id of this node, under its older name.");
+        addReadOnly(catalogue, "broker.rack", STRING, "The rack of this node.");
+        addReadOnly(catalogue, "process.roles", LIST, "The roles of this node.");
+        addReadOnly(
                 catalogue,
                 "listeners",
                 LIST,
                 "The addresses on which this node listens for Kafka clients.");
-        told(
+        addReadOnly(
                 catalogue,
                 "advertised.listeners",
                 LIST,
                 "The addresses that this node advertises to clients.");
-        told(catalogue, "log.dirs", LIST, "The directories in which this node stores its logs.");
+        addReadOnly(
+                catalogue, "log.dirs", LIST, "The directories in which this node stores its logs.");
     }
 
-    private static void told(
+    private static void addReadOnly(
             ConfigCatalogue.Builder catalogue, String name, ConfigType type, String documentation) {
         catalogue.with(
                 new ConfigKey(
                         name,
                         type,
                         type == INT ? "-1" : "",
-                        ConfigBound.any(),
+                        ConfigConstraint.any(),
                         documentation,
                         List.of(),
                         ConfigUse.TOLD));

@@ -1,7 +1,7 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.any;
-import static io.taffrail.kernel.config.ConfigBound.oneOf;
+import static io.taffrail.kernel.config.ConfigConstraint.any;
+import static io.taffrail.kernel.config.ConfigConstraint.oneOf;
 import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 

@@ -1,6 +1,6 @@
 package io.taffrail.kernel.config;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +17,12 @@ public final class SettingsReview {
 
     /**
      * Aborts the startup if a setting is invalid.
+     *
      * @throws IllegalArgumentException with the name, the value and the problem
      */
     public static void require(Map<String, String> properties) {
-        BrokerConfigs.refusal(BrokerConfigs.known(properties))
-                .map(Rejected::message)
+        BrokerConfigs.rejection(BrokerConfigs.known(properties))
+                .map(Rejection::message)
                 .ifPresent(message -> {
                     throw new IllegalArgumentException(message);
                 });
@@ -49,26 +50,26 @@ public final class SettingsReview {
      * null for any other name.
      */
     public static @Nullable String remedy(String name) {
-        return AbsentConfigs.remedy(name);
+        return UnsupportedConfigs.remedy(name);
     }
 
     /**
      * The settings that have a {@link #remedy}, grouped by it. A name that ends in a dot is a
      * prefix.
      */
-    public static Map<String, List<String>> absent() {
-        return AbsentConfigs.byRemedy();
+    public static Map<String, List<String>> unsupported() {
+        return UnsupportedConfigs.byRemedy();
     }
 
     /** The message for a name that neither Taffrail nor Kafka knows. */
     public static String unknown(String name) {
-        String meant = meant(name);
+        String suggestion = suggestion(name);
         return "is not a known Taffrail or Kafka setting and has no effect: "
-                + (meant == null ? "check the name" : "did you mean " + meant + "?");
+                + (suggestion == null ? "check the name" : "did you mean " + suggestion + "?");
     }
 
     /** The broker setting that was probably intended, or null. */
-    public static @Nullable String meant(String name) {
+    public static @Nullable String suggestion(String name) {
         ConfigKey ofTopics = TopicConfigs.all().find(name);
         return ofTopics != null && !ofTopics.brokerSynonyms().isEmpty()
                 ? ofTopics.brokerSynonyms().getFirst().name()

@@ -1,9 +1,9 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.any;
-import static io.taffrail.kernel.config.ConfigBound.atLeast;
-import static io.taffrail.kernel.config.ConfigBound.between;
-import static io.taffrail.kernel.config.ConfigBound.oneOf;
+import static io.taffrail.kernel.config.ConfigConstraint.any;
+import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
+import static io.taffrail.kernel.config.ConfigConstraint.between;
+import static io.taffrail.kernel.config.ConfigConstraint.oneOf;
 import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
 import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.LONG;
@@ -11,7 +11,7 @@ import static io.taffrail.kernel.config.ConfigType.SHORT;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
 import io.taffrail.kernel.IsoDuration;
-import io.taffrail.kernel.config.GroupConfigs.Bounds;
+import io.taffrail.kernel.config.GroupConfigs.Limits;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicNames;
 import java.util.List;
@@ -46,32 +46,32 @@ public final class ShareConfigs {
     /** The longest lock that a request can specify. */
     public static final long LOCK_MS_MAX = 12L * 3_600_000;
 
-    public static final Bounds LOCK_DURATION =
-            new Bounds(
+    public static final Limits LOCK_DURATION =
+            new Limits(
                     "share.record.lock.duration.ms",
                     "group.share.record.lock.duration.ms",
                     "group.share.min.record.lock.duration.ms",
                     "group.share.max.record.lock.duration.ms");
-    public static final Bounds DELIVERY_LIMIT =
-            new Bounds(
+    public static final Limits DELIVERY_LIMIT =
+            new Limits(
                     "share.delivery.count.limit",
                     "group.share.delivery.count.limit",
                     "group.share.min.delivery.count.limit",
                     "group.share.max.delivery.count.limit");
-    public static final Bounds MAX_LOCKS =
-            new Bounds(
+    public static final Limits MAX_LOCKS =
+            new Limits(
                     "share.partition.max.record.locks",
                     "group.share.partition.max.record.locks",
                     "group.share.min.partition.max.record.locks",
                     "group.share.max.partition.max.record.locks");
-    public static final Bounds SESSION_TIMEOUT =
-            new Bounds(
+    public static final Limits SESSION_TIMEOUT =
+            new Limits(
                     "share.session.timeout.ms",
                     "group.share.session.timeout.ms",
                     "group.share.min.session.timeout.ms",
                     "group.share.max.session.timeout.ms");
-    public static final Bounds HEARTBEAT_INTERVAL =
-            new Bounds(
+    public static final Limits HEARTBEAT_INTERVAL =
+            new Limits(
                     "share.heartbeat.interval.ms",
                     "group.share.heartbeat.interval.ms",
                     "group.share.min.heartbeat.interval.ms",
@@ -81,7 +81,12 @@ public final class ShareConfigs {
 
     /** A group setting with a broker default and broker limits. */
     private record Limited(
-            Bounds names, int usual, int min, int max, ConfigBound range, String text) {}
+            Limits names,
+            int defaultValue,
+            int min,
+            int max,
+            ConfigConstraint range,
+            String text) {}
 
     private static final List<Limited> LIMITED =
             List.of(
@@ -123,7 +128,7 @@ public final class ShareConfigs {
 
     private ShareConfigs() {}
 
-    static List<Bounds> bounded() {
+    static List<Limits> limited() {
         return LIMITED.stream().map(Limited::names).toList();
     }
 
@@ -135,8 +140,8 @@ public final class ShareConfigs {
     }
 
     /** The group's value, within the broker's limits. */
-    public static int value(EffectiveConfigs configs, String groupId, Bounds bounds) {
-        return bounds.clamp(Integer.parseInt(value(configs, groupId, bounds.key())), configs);
+    public static int value(EffectiveConfigs configs, String groupId, Limits limits) {
+        return limits.clamp(Integer.parseInt(value(configs, groupId, limits.key())), configs);
     }
 
     public static String value(EffectiveConfigs configs, String groupId, String name) {
@@ -151,7 +156,7 @@ public final class ShareConfigs {
     }
 
     /** Why a group cannot use that dead-letter topic, based only on its name. */
-    public static Optional<String> deadLetterObjection(String topic, EffectiveConfigs configs) {
+    public static Optional<String> deadLetterViolation(String topic, EffectiveConfigs configs) {
         String prefix = configs.brokerValue(DEAD_LETTER_PREFIX).value().strip();
         if (topic.startsWith("__") || StateTopics.contains(topic)) {
             return Optional.of(
@@ -159,14 +164,14 @@ public final class ShareConfigs {
                             .formatted(DEAD_LETTER_TOPIC, topic));
         }
         return topic.startsWith(prefix)
-                ? TopicNames.objection(topic)
+                ? TopicNames.violation(topic)
                 : Optional.of(
                         "%s %s does not start with '%s': use another topic, or change %s"
                                 .formatted(DEAD_LETTER_TOPIC, topic, prefix, DEAD_LETTER_PREFIX));
     }
 
     /** Validates the parts of a group's settings that types and ranges cannot. */
-    static Optional<String> objection(Map<String, String> settings, EffectiveConfigs cluster) {
+    static Optional<String> violation(Map<String, String> settings, EffectiveConfigs cluster) {
         String reset = settings.getOrDefault(OFFSET_RESET, "latest").strip();
         if (!reset.equals("latest") && !reset.equals("earliest") && resetDurationMs(reset) < 0) {
             return Optional.of(
@@ -174,7 +179,7 @@ public final class ShareConfigs {
                             .formatted(OFFSET_RESET, reset));
         }
         String topic = settings.getOrDefault(DEAD_LETTER_TOPIC, "").strip();
-        return topic.isEmpty() ? Optional.empty() : deadLetterObjection(topic, cluster);
+        return topic.isEmpty() ? Optional.empty() : deadLetterViolation(topic, cluster);
     }
 
     static ConfigCatalogue.Builder ofGroups() {
@@ -183,10 +188,10 @@ public final class ShareConfigs {
             catalogue.with(
                     each.names.key(),
                     INT,
-                    each.usual,
+                    each.defaultValue,
                     each.range,
                     each.text,
-                    each.names.ofAllGroups());
+                    each.names.brokerDefault());
         }
         return catalogue
                 .with(
@@ -259,9 +264,9 @@ public final class ShareConfigs {
 
     static void addToBroker(ConfigCatalogue.Builder catalogue) {
         for (Limited each : LIMITED) {
-            Bounds names = each.names;
+            Limits names = each.names;
             catalogue
-                    .with(names.ofAllGroups(), INT, each.usual, each.range, each.text)
+                    .with(names.brokerDefault(), INT, each.defaultValue, each.range, each.text)
                     .with(
                             names.min(),
                             INT,

@@ -1,7 +1,7 @@
 package io.taffrail.kernel.config;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -101,15 +101,15 @@ public final class StateTopicConfigs {
     }
 
     /** Why the topic cannot have this override. A malformed value is left to its own check. */
-    public static Optional<Rejected> objection(String topic, String name, String value) {
+    public static Optional<Rejection> rejection(String topic, String name, String value) {
         Requirement required = requirement(topic, name);
         if (required == null
-                || TopicConfigs.key(name).refusal(value).isPresent()
+                || TopicConfigs.key(name).rejection(value).isPresent()
                 || required.allows(value, ConfigSource.TOPIC_OVERRIDE)) {
             return Optional.empty();
         }
         return Optional.of(
-                new Rejected(
+                new Rejection(
                         ErrorCode.INVALID_CONFIG,
                         "internal topic %s cannot have %s=%s, because %s: use %s%s"
                                 .formatted(

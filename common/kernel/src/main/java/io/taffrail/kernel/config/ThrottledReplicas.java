@@ -49,7 +49,7 @@ public final class ThrottledReplicas {
     }
 
     /** The violation in such a list, without the setting's name; empty if it is valid. */
-    static Optional<String> objection(String list) {
+    static Optional<String> violation(String list) {
         if (list.strip().equals(ALL)) {
             return Optional.empty();
         }
@@ -68,7 +68,7 @@ public final class ThrottledReplicas {
                 .toList();
     }
 
-    public boolean holds(int partition, int broker) {
+    public boolean contains(int partition, int broker) {
         return isAll || pairs.contains(new Pair(partition, broker));
     }
 }

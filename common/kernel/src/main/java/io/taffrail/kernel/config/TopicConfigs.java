@@ -1,12 +1,12 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.any;
-import static io.taffrail.kernel.config.ConfigBound.anyOf;
-import static io.taffrail.kernel.config.ConfigBound.atLeast;
-import static io.taffrail.kernel.config.ConfigBound.between;
-import static io.taffrail.kernel.config.ConfigBound.oneOf;
-import static io.taffrail.kernel.config.ConfigBound.only;
-import static io.taffrail.kernel.config.ConfigBound.replicas;
+import static io.taffrail.kernel.config.ConfigConstraint.any;
+import static io.taffrail.kernel.config.ConfigConstraint.anyOf;
+import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
+import static io.taffrail.kernel.config.ConfigConstraint.between;
+import static io.taffrail.kernel.config.ConfigConstraint.oneOf;
+import static io.taffrail.kernel.config.ConfigConstraint.only;
+import static io.taffrail.kernel.config.ConfigConstraint.replicas;
 import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
 import static io.taffrail.kernel.config.ConfigType.DOUBLE;
 import static io.taffrail.kernel.config.ConfigType.INT;
@@ -14,8 +14,8 @@ import static io.taffrail.kernel.config.ConfigType.LIST;
 import static io.taffrail.kernel.config.ConfigType.LONG;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Map;
 import java.util.Optional;
 
@@ -75,32 +75,32 @@ public final class TopicConfigs {
     }
 
     /** The first rejection among a topic's overrides, or empty if they are valid together. */
-    public static Optional<Rejected> refusal(Map<String, String> settings) {
+    public static Optional<Rejection> rejection(Map<String, String> settings) {
         for (var setting : settings.entrySet()) {
             ConfigKey key = CATALOGUE.find(setting.getKey());
-            Optional<Rejected> refusal =
-                    key == null ? unknown(setting.getKey()) : key.refusal(setting.getValue());
-            if (refusal.isPresent()) {
-                return refusal;
+            Optional<Rejection> rejection =
+                    key == null ? unknown(setting.getKey()) : key.rejection(setting.getValue());
+            if (rejection.isPresent()) {
+                return rejection;
             }
         }
         return inverted(settings);
     }
 
-    private static Optional<Rejected> unknown(String name) {
+    private static Optional<Rejection> unknown(String name) {
         return Optional.of(
-                new Rejected(
+                new Rejection(
                         ErrorCode.INVALID_CONFIG,
                         "%s is not a topic setting: check the name".formatted(name)));
     }
 
-    private static Optional<Rejected> inverted(Map<String, String> settings) {
+    private static Optional<Rejection> inverted(Map<String, String> settings) {
         long minLagMs = longValue(settings, MIN_COMPACTION_LAG_MS);
         long maxLagMs = longValue(settings, MAX_COMPACTION_LAG_MS);
         return minLagMs <= maxLagMs
                 ? Optional.empty()
                 : Optional.of(
-                        new Rejected(
+                        new Rejection(
                                 ErrorCode.INVALID_CONFIG,
                                 "%s %d is above %s %d: decrease the first or increase the second"
                                         .formatted(

@@ -1,6 +1,6 @@
 package io.taffrail.kernel.config;
 
-import static io.taffrail.kernel.config.ConfigBound.atLeast;
+import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
 import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.SHORT;
 

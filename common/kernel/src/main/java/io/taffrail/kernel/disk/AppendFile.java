@@ -18,6 +18,7 @@ public interface AppendFile extends Closeable {
      * Appends all remaining bytes of the first {@code count} buffers, in one system call where
      * possible. After a failure, some bytes may have been written; the caller must truncate to the
      * last known good size.
+     *
      * @throws DiskFullException if there is no space; the file is otherwise healthy
      */
     void append(ByteBuffer[] buffers, int count) throws IOException;
@@ -29,14 +30,16 @@ public interface AppendFile extends Closeable {
 
     /**
      * Fills the buffer from the position on.
+     *
      * @return the number of bytes read, which is less than requested only at the end of the file; 0
-     * beyond it
+     *     beyond it
      */
     int read(ByteBuffer target, long position) throws IOException;
 
     /**
      * Overwrites existing bytes with the buffer's remaining bytes. In a log, only damaged batches
      * are replaced this way, because nothing else in it ever changes.
+     *
      * @throws DiskFullException if there is no space, as on a copy-on-write file system
      */
     void overwrite(ByteBuffer bytes, long position) throws IOException;

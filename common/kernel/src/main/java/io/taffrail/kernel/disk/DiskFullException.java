@@ -36,7 +36,7 @@ public final class DiskFullException extends IOException {
     }
 
     /** Whether the process has run out of file descriptors, not the disk out of space. */
-    public boolean isOfDescriptors() {
+    public boolean isOutOfDescriptors() {
         return String.valueOf(getMessage()).startsWith(NO_DESCRIPTOR);
     }
 }

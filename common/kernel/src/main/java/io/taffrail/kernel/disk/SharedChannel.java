@@ -14,6 +14,7 @@ public interface SharedChannel {
 
     /**
      * Keeps the file open while a socket transfers it, until {@link #unpin}.
+     *
      * @return null if too many files are pinned
      */
     default @Nullable FileChannel tryPin() throws IOException {

@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * The result of applying a rule to a command: the events that change the state, in order, and the
  * response to the request. A rejection is a response without events.
+ *
  * @param <E> the type of event
  * @param <R> the type of reply
  */

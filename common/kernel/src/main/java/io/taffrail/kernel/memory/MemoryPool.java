@@ -8,22 +8,23 @@ import java.util.List;
 /**
  * A memory pool and the requests that wait for it. Requests are served in order, so that small ones
  * cannot starve a large one. It uses neither time nor threads.
+ *
  * @param <W> a waiting request
  */
 public final class MemoryPool<W> {
 
     private final long bytesMax;
     private final int waitingMax;
-    private final Deque<Wish<W>> waiting = new ArrayDeque<>();
+    private final Deque<Request<W>> waiting = new ArrayDeque<>();
     private long takenBytes;
 
-    private record Wish<W>(W who, long bytes) {}
+    private record Request<W>(W waiter, long bytes) {}
 
     /** The result of a request for memory. */
     public enum Verdict {
         TAKEN,
         WAITS,
-        REFUSED
+        REJECTED
     }
 
     public MemoryPool(long bytesMax, int waitingMax) {
@@ -32,59 +33,60 @@ public final class MemoryPool<W> {
     }
 
     /** Requests memory for new work, which is rejected if too many requests are waiting. */
-    public Verdict ask(W who, long bytes) {
-        return waiting.size() >= waitingMax ? Verdict.REFUSED : askToGoOn(who, bytes);
+    public Verdict request(W waiter, long bytes) {
+        return waiting.size() >= waitingMax ? Verdict.REJECTED : requestInProgress(waiter, bytes);
     }
 
     /**
      * Requests memory for work in progress, which is never rejected, however many requests are
      * waiting.
      */
-    public Verdict askToGoOn(W who, long bytes) {
-        if (takeAtOnce(bytes)) {
+    public Verdict requestInProgress(W waiter, long bytes) {
+        if (tryTake(bytes)) {
             return Verdict.TAKEN;
         }
-        waiting.add(new Wish<>(who, bytes));
+        waiting.add(new Request<>(waiter, bytes));
         return Verdict.WAITS;
     }
 
     /**
      * @return whether there was enough memory, and no other request waited
      */
-    public boolean takeAtOnce(long bytes) {
+    public boolean tryTake(long bytes) {
         boolean isTaken = waiting.isEmpty() && hasRoom(bytes);
         takenBytes += isTaken ? bytes : 0;
         return isTaken;
     }
 
     /** Accounts for memory that is already in use, even above the limit; later requests wait. */
-    public void takeAnyway(long bytes) {
+    public void forceTake(long bytes) {
         takenBytes += bytes;
     }
 
     /**
      * @return the waiting requests that are granted memory as a result, in order
      */
-    public List<W> giveBack(long bytes) {
+    public List<W> release(long bytes) {
         takenBytes -= bytes;
         return serve();
     }
 
     /**
      * Removes a waiting request that has not been granted memory.
+     *
      * @return the requests behind it that are granted memory as a result
      */
-    public List<W> leave(W who) {
-        waiting.removeIf(wish -> wish.who().equals(who));
+    public List<W> cancel(W waiter) {
+        waiting.removeIf(request -> request.waiter().equals(waiter));
         return serve();
     }
 
     private List<W> serve() {
         List<W> served = new ArrayList<>();
         while (!waiting.isEmpty() && hasRoom(waiting.element().bytes())) {
-            Wish<W> next = waiting.remove();
+            Request<W> next = waiting.remove();
             takenBytes += next.bytes();
-            served.add(next.who());
+            served.add(next.waiter());
         }
         return served;
     }

@@ -23,13 +23,13 @@ public final class SharedPool implements PoolUsage {
      * @return whether the caller has the memory now
      */
     public synchronized boolean reserve(long bytes, Runnable onGranted) {
-        boolean isTaken = pool.askToGoOn(onGranted, bytes) == MemoryPool.Verdict.TAKEN;
+        boolean isTaken = pool.requestInProgress(onGranted, bytes) == MemoryPool.Verdict.TAKEN;
         takenBytes = pool.takenBytes();
         return isTaken;
     }
 
     public synchronized boolean tryReserve(long bytes) {
-        boolean isTaken = pool.takeAtOnce(bytes);
+        boolean isTaken = pool.tryTake(bytes);
         takenBytes = pool.takenBytes();
         return isTaken;
     }
@@ -40,7 +40,7 @@ public final class SharedPool implements PoolUsage {
             release(-bytes);
         } else if (bytes > 0) {
             synchronized (this) {
-                pool.takeAnyway(bytes);
+                pool.forceTake(bytes);
                 takenBytes = pool.takenBytes();
             }
         }
@@ -49,7 +49,7 @@ public final class SharedPool implements PoolUsage {
     public void release(long bytes) {
         List<Runnable> granted;
         synchronized (this) {
-            granted = pool.giveBack(bytes);
+            granted = pool.release(bytes);
             takenBytes = pool.takenBytes();
         }
         granted.forEach(Runnable::run);
@@ -59,7 +59,7 @@ public final class SharedPool implements PoolUsage {
     public void cancel(Runnable onGranted) {
         List<Runnable> granted;
         synchronized (this) {
-            granted = pool.leave(onGranted);
+            granted = pool.cancel(onGranted);
             takenBytes = pool.takenBytes();
         }
         granted.forEach(Runnable::run);

@@ -2,8 +2,9 @@ package io.taffrail.kernel.metadata;
 
 /**
  * The resource that a setting belongs to.
+ *
  * @param name the topic or group name, or the node ID in decimal; empty for all brokers and for the
- * controllers
+ *     controllers
  */
 public record ConfigResource(Type type, String name) implements Comparable<ConfigResource> {
 

@@ -8,6 +8,7 @@ import org.pcollections.TreePVector;
  * When the metadata last changed, and the latest periods in which it did not. A restored copy has
  * such a period from its backup to its restore, however much it has grown since. A node that saw a
  * change within that period therefore knows a different history.
+ *
  * @param lastMs the latest time of an entry with events; 0 before the first
  * @param pauses the start and the end of each period, oldest first
  */

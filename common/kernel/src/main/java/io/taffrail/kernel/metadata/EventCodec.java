@@ -192,7 +192,7 @@ final class EventCodec {
 
     /**
      * @param isCoordinated whether the tag has a coordinator field. Tags from before level 3 have
-     * none, and are still used for partitions without a coordinator
+     *     none, and are still used for partitions without a coordinator
      */
     private static void write(FieldWriter out, PartitionImage partition, boolean isCoordinated) {
         out.number(partition.partition());

@@ -26,7 +26,7 @@ public final class FieldReader {
         try {
             return in.get() & 0xFF;
         } catch (BufferUnderflowException e) {
-            throw cutShort(1);
+            throw truncated(1);
         }
     }
 
@@ -64,7 +64,7 @@ public final class FieldReader {
         try {
             return in.getLong();
         } catch (BufferUnderflowException e) {
-            throw cutShort(8);
+            throw truncated(8);
         }
     }
 
@@ -119,12 +119,12 @@ public final class FieldReader {
     private int length() {
         int length = integer();
         if (length < 0 || length > in.remaining()) {
-            throw cutShort(length);
+            throw truncated(length);
         }
         return length;
     }
 
-    private UnreadableMetadata cutShort(int wanted) {
+    private UnreadableMetadata truncated(int wanted) {
         return new UnreadableMetadata(
                 "the data ends at byte %d, but %d more bytes were expected"
                         .formatted(in.limit(), wanted));

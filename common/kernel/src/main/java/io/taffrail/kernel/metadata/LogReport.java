@@ -3,9 +3,10 @@ package io.taffrail.kernel.metadata;
 /**
  * The state of a broker's replica of a partition. The controller compares these reports when no
  * replica is known to be complete.
+ *
  * @param lastEpoch the newest leader epoch in the log, or -1
  * @param committedEnd records were committed at least up to this offset, whether or not the log
- * still has them; {@link #UNKNOWN_END} if a missing disk may hold any number of them
+ *     still has them; {@link #UNKNOWN_END} if a missing disk may hold any number of them
  */
 public record LogReport(
         Condition condition, int lastEpoch, long startOffset, long endOffset, long committedEnd) {

@@ -71,6 +71,7 @@ public sealed interface MetadataEvent {
 
     /**
      * A feature was finalized at a new level.
+     *
      * @param level the new level; 0 disables the feature
      */
     record FeatureLevelChanged(String feature, short level) implements MetadataEvent {}
@@ -116,6 +117,7 @@ public sealed interface MetadataEvent {
 
     /**
      * A user's credential for one mechanism.
+     *
      * @param credential null if it was deleted
      */
     record CredentialChanged(String user, String mechanism, @Nullable ScramCredential credential)

@@ -245,12 +245,12 @@ public final class MetadataImage {
                             access,
                             recovery,
                             nextProducerId);
-            case TopicEvent about -> with(topics.evolve(about), nodes, configsAfter(about));
-            case NodeEvent about -> with(topics, nodes.evolve(about), configs);
+            case TopicEvent change -> with(topics.evolve(change), nodes, configsAfter(change));
+            case NodeEvent change -> with(topics, nodes.evolve(change), configs);
             case ConfigChanged changed -> with(topics, nodes, configs.evolve(changed));
             case FeatureLevelChanged changed ->
                     with(features.evolve(changed), access, nextProducerId);
-            case AccessEvent about -> with(features, evolved(access, about), nextProducerId);
+            case AccessEvent change -> with(features, evolved(access, change), nextProducerId);
             case RecoveryEvent _ -> this;
             case ProducerIdsAllocated ids ->
                     with(features, access, ids.firstProducerId() + ids.count());

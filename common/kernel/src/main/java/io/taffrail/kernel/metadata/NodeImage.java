@@ -6,13 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A registered broker or gateway.
+ *
  * @param epoch the index of the registration in the metadata log; a later registration of the same
- * ID has a higher one and so fences the earlier
+ *     ID has a higher one and so fences the earlier
  * @param incarnationId chosen by the process at startup; distinguishes a retry from a second
- * process
+ *     process
  * @param rack the node's rack, or null
  * @param fenced whether the node is barred from leading, replicating and being advertised to
- * clients
+ *     clients
  * @param logDirectories the IDs of the broker's directories
  */
 public record NodeImage(

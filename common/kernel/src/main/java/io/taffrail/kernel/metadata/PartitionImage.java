@@ -6,22 +6,23 @@ import java.util.UUID;
 
 /**
  * The replicas of a partition and its leader.
+ *
  * @param replicas all replicas; the first is the preferred leader
  * @param isr the replicas known to have all acknowledged records
  * @param elr replicas that left the ISR while it was below the minimum, and still have all
- * committed records (KIP-966)
+ *     committed records (KIP-966)
  * @param lastKnownElr the last such set, for an operator who must choose a leader after a disaster
  * @param leader the leader's ID, or {@link #NO_LEADER}
  * @param leaderEpoch incremented with each change of leader or coordinator; fences their
- * predecessors
+ *     predecessors
  * @param partitionEpoch incremented with every change; fences stale ISR requests
  * @param addingReplicas replicas that a reassignment is adding
  * @param removingReplicas replicas that a reassignment is removing
  * @param directories the log directory of each replica, in the order of {@code replicas}; {@link
- * #UNASSIGNED_DIRECTORY} if the broker chooses
+ *     #UNASSIGNED_DIRECTORY} if the broker chooses
  * @param coordinator the gateway that writes to the partition if its topic is one of the {@link
- * CoordinatedTopics}, or {@link #NO_COORDINATOR}; a change increments the leader epoch, so that the
- * previous coordinator's writes are rejected
+ *     CoordinatedTopics}, or {@link #NO_COORDINATOR}; a change increments the leader epoch, so that
+ *     the previous coordinator's writes are rejected
  */
 public record PartitionImage(
         int partition,
@@ -113,6 +114,7 @@ public record PartitionImage(
      * A copy with different replicas. If a replica is removed, the leader epoch is incremented even
      * under the same leader, so that its old fetches cannot count for it if it is later added again
      * with an empty log.
+     *
      * @param adding the new replicas that a reassignment is adding
      * @param removing the new replicas that a reassignment will finally remove
      */

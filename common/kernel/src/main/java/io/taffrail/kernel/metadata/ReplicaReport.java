@@ -4,8 +4,9 @@ import java.util.UUID;
 
 /**
  * A {@link LogReport} as a broker sends it.
+ *
  * @param partitionEpoch the partition epoch known to the broker; a delayed report must not
- * disqualify a replica that has caught up since
+ *     disqualify a replica that has caught up since
  */
 public record ReplicaReport(UUID topicId, int partition, int partitionEpoch, LogReport log) {
 

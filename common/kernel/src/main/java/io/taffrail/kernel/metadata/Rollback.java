@@ -9,6 +9,7 @@ public final class Rollback {
 
     /**
      * What the controller has lost, or null.
+     *
      * @param known the image that a node had before it requested {@code current}
      */
     public static @Nullable String between(MetadataImage known, MetadataImage current) {

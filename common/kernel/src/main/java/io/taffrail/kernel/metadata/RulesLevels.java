@@ -3,6 +3,7 @@ package io.taffrail.kernel.metadata;
 /**
  * The inclusive range of rules levels that a node supports. The cluster is at one level, and a node
  * that does not support it must not join (KIP-584).
+ *
  * @param min the lowest supported level
  * @param max the highest supported level
  */
@@ -90,7 +91,7 @@ public record RulesLevels(short min, short max) {
      */
     public static final short PINNED_REFERENCES = 7;
 
-    public boolean include(short level) {
+    public boolean includes(short level) {
         return level >= min && level <= max;
     }
 

@@ -1,7 +1,7 @@
 package io.taffrail.kernel.metadata;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,16 +52,16 @@ public final class StateTopics {
     }
 
     /** Why clients cannot write to the topic, or null. */
-    public static @Nullable Rejected writeObjection(String topic) {
+    public static @Nullable Rejection writeRejection(String topic) {
         return contains(topic) && !topic.equals(SCHEMAS)
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.INVALID_TOPIC_EXCEPTION,
                         "only nodes can write to " + topic + ": use another topic")
                 : null;
     }
 
     /** Why the topic cannot be deleted or purged, with the remedy; empty for any other topic. */
-    public static Optional<String> deletionObjection(String topic) {
+    public static Optional<String> deletionRejection(String topic) {
         return Optional.ofNullable(CONTENTS.get(topic))
                 .map(content ->
                         "internal topic %s holds %s and cannot be deleted or purged: %s"

@@ -8,6 +8,7 @@ import org.pcollections.TreePVector;
 
 /**
  * A topic.
+ *
  * @param id never reused, so that a topic recreated under the same name is a different topic
  * @param internal whether the cluster stores its own state in it
  * @param partitions by partition number, without gaps

@@ -11,7 +11,7 @@ public final class TopicNames {
     private TopicNames() {}
 
     /** Why the name is invalid, or empty. */
-    public static Optional<String> objection(String name) {
+    public static Optional<String> violation(String name) {
         if (name.isEmpty()) {
             return Optional.of("the topic name must not be empty");
         }

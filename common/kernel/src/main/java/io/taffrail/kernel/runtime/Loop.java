@@ -9,6 +9,7 @@ public interface Loop {
     /**
      * Queues a task unless the mailbox is full. A caller that gets {@code false} must apply
      * backpressure to the sender.
+     *
      * @return whether the task was queued
      */
     boolean offer(Runnable task);

@@ -29,7 +29,7 @@ public final class OwnProcess {
     /** The status that the JVM uses with {@code -XX:+ExitOnOutOfMemoryError}. */
     public static final int EXIT_OUT_OF_MEMORY = 3;
 
-    private static final long LOOK_MS = 250;
+    private static final long CHECK_INTERVAL_MS = 250;
     private static final int FRAMES_MAX = 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnProcess.class);
@@ -37,35 +37,35 @@ public final class OwnProcess {
     private static final CountDownLatch STOPPING = new CountDownLatch(1);
 
     /** Built in advance, because there may be no memory left when a message is needed. */
-    private static volatile @Nullable Map<UsedUpMemory, byte[]> lastWords;
+    private static volatile @Nullable Map<ExhaustedMemory, byte[]> outOfMemoryMessages;
 
     private OwnProcess() {}
 
     /** Declares that this process runs only a node, and starts monitoring it. */
-    public static synchronized void take() {
-        if (isTaken()) {
+    public static synchronized void claim() {
+        if (isClaimed()) {
             return;
         }
         long heapBytes = Runtime.getRuntime().maxMemory();
         List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
-        var words = new EnumMap<UsedUpMemory, byte[]>(UsedUpMemory.class);
-        for (UsedUpMemory memory : UsedUpMemory.values()) {
-            words.put(memory, lastLine(memory.describe(heapBytes, options)));
+        var messages = new EnumMap<ExhaustedMemory, byte[]>(ExhaustedMemory.class);
+        for (ExhaustedMemory memory : ExhaustedMemory.values()) {
+            messages.put(memory, exitMessage(memory.describe(heapBytes, options)));
         }
-        lastWords = words;
+        outOfMemoryMessages = messages;
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-            endIfOutOfMemory(failure);
+            exitIfOutOfMemory(failure);
             LOG.error("uncaught exception in thread {}", thread.getName(), failure);
         });
-        Thread.ofPlatform().name("process-watch").daemon().start(OwnProcess::look);
+        Thread.ofPlatform().name("process-watch").daemon().start(OwnProcess::monitorThreads);
     }
 
-    public static boolean isTaken() {
-        return lastWords != null;
+    public static boolean isClaimed() {
+        return outOfMemoryMessages != null;
     }
 
     /** Records that a shutdown was requested, so essential threads may exit. */
-    public static void stops() {
+    public static void markStopping() {
         STOPPING.countDown();
     }
 
@@ -75,19 +75,25 @@ public final class OwnProcess {
 
     /**
      * Exits the process if the thread dies.
-     * @param isToldToEnd becomes true before an orderly exit of the thread
+     *
+     * @param isStopRequested becomes true before an orderly exit of the thread
      */
-    public static void needs(Thread thread, BooleanSupplier isToldToEnd) {
-        needs(thread.getName(), () -> thread.getState() == Thread.State.TERMINATED, isToldToEnd);
+    public static void requireThread(Thread thread, BooleanSupplier isStopRequested) {
+        requireThread(
+                thread.getName(),
+                () -> thread.getState() == Thread.State.TERMINATED,
+                isStopRequested);
     }
 
     /**
      * Exits the process if a thread that other code creates dies.
-     * @param isGone also true if the thread is alive but no longer does its work
+     *
+     * @param isDead also true if the thread is alive but no longer does its work
      */
-    public static void needs(String name, BooleanSupplier isGone, BooleanSupplier isToldToEnd) {
-        if (isTaken()) {
-            THREADS.add(name, isGone, isToldToEnd);
+    public static void requireThread(
+            String name, BooleanSupplier isDead, BooleanSupplier isStopRequested) {
+        if (isClaimed()) {
+            THREADS.add(name, isDead, isStopRequested);
         }
     }
 
@@ -95,16 +101,16 @@ public final class OwnProcess {
      * Call this for every throwable that is caught and not rethrown. An {@code OutOfMemoryError}
      * can occur in any code, and leaves that code's work incomplete.
      */
-    public static void endIfOutOfMemory(@Nullable Throwable failure) {
-        Map<UsedUpMemory, byte[]> words = lastWords;
-        OutOfMemoryError error = words == null ? null : UsedUpMemory.errorIn(failure);
-        if (words == null || error == null) {
+    public static void exitIfOutOfMemory(@Nullable Throwable failure) {
+        Map<ExhaustedMemory, byte[]> messages = outOfMemoryMessages;
+        OutOfMemoryError error = messages == null ? null : ExhaustedMemory.errorIn(failure);
+        if (messages == null || error == null) {
             return;
         }
-        UsedUpMemory memory = UsedUpMemory.by(error);
-        write(words.get(memory));
+        ExhaustedMemory memory = ExhaustedMemory.of(error);
+        write(messages.get(memory));
         try {
-            write(where(error).getBytes(StandardCharsets.UTF_8));
+            write(stackTrace(error).getBytes(StandardCharsets.UTF_8));
         } catch (OutOfMemoryError again) {
             // The main message has already been written.
         }
@@ -112,26 +118,26 @@ public final class OwnProcess {
     }
 
     /** Exits the process for a reason that an operator must fix. */
-    public static void end(String why) {
-        if (isTaken()) {
-            write(lastLine(why));
+    public static void exit(String reason) {
+        if (isClaimed()) {
+            write(exitMessage(reason));
             Runtime.getRuntime().halt(1);
         }
     }
 
     /** Exits the process after a bug that has already been logged. */
-    public static void endBroken() {
-        if (isTaken()) {
+    public static void exitAfterBug() {
+        if (isClaimed()) {
             Runtime.getRuntime().halt(EXIT_BROKEN);
         }
     }
 
-    private static void look() {
+    private static void monitorThreads() {
         try {
-            while (!STOPPING.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
-                String lost = THREADS.findLost();
+            while (!STOPPING.await(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+                String lost = THREADS.findDead();
                 if (lost != null && !isStopping()) {
-                    write(lastLine("its essential thread %s died".formatted(lost)));
+                    write(exitMessage("its essential thread %s died".formatted(lost)));
                     Runtime.getRuntime().halt(EXIT_BROKEN);
                 }
             }
@@ -140,12 +146,12 @@ public final class OwnProcess {
         }
     }
 
-    private static byte[] lastLine(String why) {
-        return ("taffrail: this node is shutting down: " + why + "\n")
+    private static byte[] exitMessage(String reason) {
+        return ("taffrail: this node is shutting down: " + reason + "\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String where(OutOfMemoryError error) {
+    private static String stackTrace(OutOfMemoryError error) {
         var text = new StringBuilder();
         text.append("  ").append(error).append(" in ").append(Thread.currentThread()).append('\n');
         StackTraceElement[] frames = error.getStackTrace();

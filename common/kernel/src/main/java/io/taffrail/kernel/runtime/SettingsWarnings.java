@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class SettingsWarnings {
 
-    private static final Set<String> TOLD = ConcurrentHashMap.newKeySet();
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private SettingsWarnings() {}
 
     /** The warnings that have not yet been returned to any service of this process. */
     public static List<String> of(Map<String, String> properties) {
-        return SettingsReview.of(properties).stream().filter(TOLD::add).toList();
+        return SettingsReview.of(properties).stream().filter(REPORTED::add).toList();
     }
 }

@@ -21,7 +21,7 @@ public final class ThreadLoop implements Loop {
 
     private final ConcurrentLinkedQueue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queued = new AtomicInteger();
-    private final AtomicBoolean resting = new AtomicBoolean();
+    private final AtomicBoolean parked = new AtomicBoolean();
     private final AtomicLong timerSequence = new AtomicLong();
     private volatile boolean closed;
 
@@ -45,7 +45,7 @@ public final class ThreadLoop implements Loop {
         this.thread = new WakeUps.LoopThread(this::run, name);
         this.thread.setDaemon(true);
         this.thread.start();
-        OwnProcess.needs(thread, () -> closed);
+        OwnProcess.requireThread(thread, () -> closed);
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class ThreadLoop implements Loop {
     }
 
     private void wake() {
-        if (resting.get() && resting.compareAndSet(true, false)) {
+        if (parked.get() && parked.compareAndSet(true, false)) {
             LockSupport.unpark(thread);
         }
     }
@@ -118,7 +118,7 @@ public final class ThreadLoop implements Loop {
             worked |= runDueTimers();
             worked |= runIdleTasks();
             if (!worked) {
-                rest();
+                park();
             }
         }
     }
@@ -160,8 +160,8 @@ public final class ThreadLoop implements Loop {
         return worked;
     }
 
-    private void rest() {
-        resting.set(true);
+    private void park() {
+        parked.set(true);
         if (mailbox.isEmpty() && !closed) {
             if (timers.isEmpty()) {
                 LockSupport.park(this);
@@ -172,14 +172,14 @@ public final class ThreadLoop implements Loop {
                 }
             }
         }
-        resting.set(false);
+        parked.set(false);
     }
 
     private void runTask(Runnable task) {
         try {
             task.run();
         } catch (Throwable failure) {
-            OwnProcess.endIfOutOfMemory(failure);
+            OwnProcess.exitIfOutOfMemory(failure);
             onFailure.onFailure(failure);
         }
         thread.wakeAll();

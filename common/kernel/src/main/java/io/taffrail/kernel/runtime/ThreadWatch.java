@@ -10,21 +10,21 @@ final class ThreadWatch {
 
     private final List<Watched> threads = new CopyOnWriteArrayList<>();
 
-    private record Watched(String name, BooleanSupplier isGone, BooleanSupplier isToldToEnd) {}
+    private record Watched(String name, BooleanSupplier isDead, BooleanSupplier isStopRequested) {}
 
     /**
-     * @param isToldToEnd becomes true before an orderly exit of the thread
+     * @param isStopRequested becomes true before an orderly exit of the thread
      */
-    void add(String name, BooleanSupplier isGone, BooleanSupplier isToldToEnd) {
-        threads.add(new Watched(name, isGone, isToldToEnd));
+    void add(String name, BooleanSupplier isDead, BooleanSupplier isStopRequested) {
+        threads.add(new Watched(name, isDead, isStopRequested));
     }
 
     /** The name of a thread that exited unexpectedly, or null. */
-    @Nullable String findLost() {
+    @Nullable String findDead() {
         for (Watched each : threads) {
             // The order matters: a thread may be asked to stop, and exit, between the two checks.
-            if (each.isGone.getAsBoolean()) {
-                if (!each.isToldToEnd.getAsBoolean()) {
+            if (each.isDead.getAsBoolean()) {
+                if (!each.isStopRequested.getAsBoolean()) {
                     return each.name;
                 }
                 threads.remove(each);

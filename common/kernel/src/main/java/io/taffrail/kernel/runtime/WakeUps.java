@@ -16,6 +16,7 @@ public final class WakeUps {
 
     /**
      * Submits an empty task to the executor when the current task ends.
+     *
      * @return false, without doing anything, if the current thread is not a loop thread
      */
     public static boolean afterTask(Executor sleeper) {

@@ -57,16 +57,16 @@ class AccessRulesTest {
         allow(ALICE, ResourcePattern.prefix(TOPIC, "ord"), READ);
         deny(ResourcePattern.literal(TOPIC, "orders"), READ);
 
-        Verdict denied = rules().verdict(ALICES, READ, TOPIC, "orders");
+        AccessDecision denied = rules().decide(ALICES, READ, TOPIC, "orders");
 
-        assertThat(denied.reason()).isEqualTo(Verdict.Reason.DENIED);
+        assertThat(denied.reason()).isEqualTo(AccessDecision.Reason.DENIED);
         assertThat(denied.acls()).extracting(Acl::isAllowed).containsExactly(false);
-        assertThat(rules().verdict(ALICES, READ, TOPIC, "ordinary").reason())
-                .isEqualTo(Verdict.Reason.ALLOWED);
-        assertThat(rules().verdict(ALICES, WRITE, TOPIC, "ordinary").reason())
-                .isEqualTo(Verdict.Reason.NOT_ALLOWED);
-        assertThat(rules().verdict(ALICES, READ, TOPIC, "bills").reason())
-                .isEqualTo(Verdict.Reason.NO_ACL);
+        assertThat(rules().decide(ALICES, READ, TOPIC, "ordinary").reason())
+                .isEqualTo(AccessDecision.Reason.ALLOWED);
+        assertThat(rules().decide(ALICES, WRITE, TOPIC, "ordinary").reason())
+                .isEqualTo(AccessDecision.Reason.NOT_ALLOWED);
+        assertThat(rules().decide(ALICES, READ, TOPIC, "bills").reason())
+                .isEqualTo(AccessDecision.Reason.NO_ACL);
     }
 
     @Test
@@ -144,22 +144,22 @@ class AccessRulesTest {
     @Test
     void changingCredentialsOfOthersNeedsAnAclAndGrantsNoNewPermissions() {
         settings = new AccessSettings(true, Set.of(Principal.user("root")), true);
-        assertThat(CredentialRights.objectionToKey(alice(), "bob")).contains("CREATE_TOKENS");
-        assertThat(CredentialRights.objectionToPassword(alice(), "bob")).contains("ALTER");
+        assertThat(CredentialPermissions.keyRejection(alice(), "bob")).contains("CREATE_TOKENS");
+        assertThat(CredentialPermissions.passwordRejection(alice(), "bob")).contains("ALTER");
         allow(ALICE, ResourcePattern.literal(ResourceKind.USER, "*"), Operation.CREATE_TOKENS);
         allow(ALICE, ResourcePattern.literal(TOPIC, "pay"), ALL);
         allow(Principal.user("bob"), ResourcePattern.prefix(TOPIC, "pay"), READ);
-        assertThat(CredentialRights.objectionToKey(alice(), "bob")).contains("more permissions");
+        assertThat(CredentialPermissions.keyRejection(alice(), "bob")).contains("more permissions");
         allow(ALICE, ResourcePattern.prefix(TOPIC, "p"), ALL);
-        assertThat(CredentialRights.objectionToKey(alice(), "bob")).isNull();
+        assertThat(CredentialPermissions.keyRejection(alice(), "bob")).isNull();
         deny(ResourcePattern.literal(TOPIC, "payroll"), READ);
-        assertThat(CredentialRights.objectionToKey(alice(), "bob")).contains("more permissions");
+        assertThat(CredentialPermissions.keyRejection(alice(), "bob")).contains("more permissions");
         allow(
                 ALICE,
                 ResourcePattern.literal(ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME),
                 Operation.ALTER);
-        assertThat(CredentialRights.objectionToPassword(alice(), "bob")).isNull();
-        assertThat(CredentialRights.objectionToPassword(alice(), "root"))
+        assertThat(CredentialPermissions.passwordRejection(alice(), "bob")).isNull();
+        assertThat(CredentialPermissions.passwordRejection(alice(), "root"))
                 .contains("more permissions");
     }
 

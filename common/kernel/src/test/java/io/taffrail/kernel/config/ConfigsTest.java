@@ -2,8 +2,8 @@ package io.taffrail.kernel.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -17,10 +17,10 @@ class ConfigsTest {
     @Test
     void everyDefaultSatisfiesItsConstraint() {
         for (ConfigKey key : TopicConfigs.all().keys()) {
-            assertThat(key.refusal(key.defaultValue())).as(key.name()).isEmpty();
+            assertThat(key.rejection(key.defaultValue())).as(key.name()).isEmpty();
         }
         for (ConfigKey key : BrokerConfigs.all().keys()) {
-            assertThat(key.refusal(key.defaultValue())).as(key.name()).isEmpty();
+            assertThat(key.rejection(key.defaultValue())).as(key.name()).isEmpty();
         }
     }
 
@@ -54,17 +54,17 @@ class ConfigsTest {
             value = {"0:1,1:3|true", "*|true", "''|true", "0|false", "0:1,x:2|false", "0:-1|false"})
     void throttledReplicasArePairsOrAll(String list, boolean isAllowed) {
         ConfigKey key = TopicConfigs.key(TopicConfigs.LEADER_THROTTLED_REPLICAS);
-        assertThat(key.refusal(list).isEmpty()).isEqualTo(isAllowed);
+        assertThat(key.rejection(list).isEmpty()).isEqualTo(isAllowed);
     }
 
     @Test
     void throttledReplicasContainTheListedPairs() {
         var some = ThrottledReplicas.of("0:1, 1:3");
-        assertThat(some.holds(0, 1)).isTrue();
-        assertThat(some.holds(1, 3)).isTrue();
-        assertThat(some.holds(0, 3)).isFalse();
-        assertThat(ThrottledReplicas.of("*").holds(7, 7)).isTrue();
-        assertThat(ThrottledReplicas.of("").holds(0, 0)).isFalse();
+        assertThat(some.contains(0, 1)).isTrue();
+        assertThat(some.contains(1, 3)).isTrue();
+        assertThat(some.contains(0, 3)).isFalse();
+        assertThat(ThrottledReplicas.of("*").contains(7, 7)).isTrue();
+        assertThat(ThrottledReplicas.of("").contains(0, 0)).isFalse();
     }
 
     @Test
@@ -89,21 +89,21 @@ class ConfigsTest {
     })
     void anInvalidValueIsRejectedWithItsNameItsLimitAndARemedy(
             String name, String value, String message) {
-        assertThat(TopicConfigs.refusal(Map.of(name, value)))
-                .contains(new Rejected(ErrorCode.INVALID_CONFIG, message));
+        assertThat(TopicConfigs.rejection(Map.of(name, value)))
+                .contains(new Rejection(ErrorCode.INVALID_CONFIG, message));
     }
 
     @Test
     void aSettingWithoutEffectIsRejected() {
-        assertThat(TopicConfigs.refusal(Map.of("remote.storage.enable", "true"))).isPresent();
-        assertThat(TopicConfigs.refusal(Map.of("remote.storage.enable", "false"))).isEmpty();
-        assertThat(TopicConfigs.refusal(Map.of("preallocate", "true"))).isPresent();
-        assertThat(BrokerConfigs.refusal(Map.of("log.dirs", "/tmp"))).isPresent();
+        assertThat(TopicConfigs.rejection(Map.of("remote.storage.enable", "true"))).isPresent();
+        assertThat(TopicConfigs.rejection(Map.of("remote.storage.enable", "false"))).isEmpty();
+        assertThat(TopicConfigs.rejection(Map.of("preallocate", "true"))).isPresent();
+        assertThat(BrokerConfigs.rejection(Map.of("log.dirs", "/tmp"))).isPresent();
     }
 
     @Test
     void bothPoliciesCanBeCombined() {
-        assertThat(TopicConfigs.refusal(Map.of("cleanup.policy", "compact, delete"))).isEmpty();
+        assertThat(TopicConfigs.rejection(Map.of("cleanup.policy", "compact, delete"))).isEmpty();
         MetadataImage image = with(ConfigResource.topic("t"), "cleanup.policy", "compact, delete");
         assertThat(
                         new EffectiveConfigs(image, 0, Map.of())
@@ -114,7 +114,7 @@ class ConfigsTest {
     @Test
     void compactionLagsMustNotCross() {
         assertThat(
-                        TopicConfigs.refusal(
+                        TopicConfigs.rejection(
                                 Map.of(
                                         "min.compaction.lag.ms",
                                         "10",

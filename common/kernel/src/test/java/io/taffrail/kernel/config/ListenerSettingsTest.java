@@ -12,9 +12,9 @@ class ListenerSettingsTest {
     @Test
     void aNodeUsesPlaintextByDefault() {
         var settings = ListenerSettings.NONE;
-        assertThat(settings.own()).isEqualTo("KAFKA");
+        assertThat(settings.interBrokerListener()).isEqualTo("KAFKA");
         assertThat(settings.protocol("KAFKA")).isEqualTo(ListenerProtocol.PLAINTEXT);
-        assertThat(settings.protocol(settings.ofControllers()))
+        assertThat(settings.protocol(settings.controllerListener()))
                 .isEqualTo(ListenerProtocol.PLAINTEXT);
     }
 
@@ -50,7 +50,7 @@ class ListenerSettingsTest {
         assertThat(settings.get("CLIENTS", name)).isEqualTo("2");
         assertThat(settings.get("CLIENTS", "SCRAM-SHA-256", name)).isEqualTo("2");
         assertThat(settings.get("CLIENTS", "PLAIN", name)).isEqualTo("3");
-        assertThat(settings.given("CLIENTS", "PLAIN", "connections."))
+        assertThat(settings.nonDefaults("CLIENTS", "PLAIN", "connections."))
                 .containsExactly(Map.entry(name, "3"));
     }
 
@@ -74,7 +74,7 @@ class ListenerSettingsTest {
     @Test
     void listenerSettingsCannotBeChangedDynamically() {
         assertThat(
-                        BrokerConfigs.refusalOfChange(
+                        BrokerConfigs.dynamicChangeRejection(
                                         Map.of("listener.name.clients.ssl.client.auth", "none"))
                                 .orElseThrow()
                                 .message())

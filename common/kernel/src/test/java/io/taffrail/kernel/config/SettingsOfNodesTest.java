@@ -3,7 +3,7 @@ package io.taffrail.kernel.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -98,7 +98,7 @@ class SettingsOfNodesTest {
         "colour,"
     })
     void theClosestSettingNameIsSuggested(String given, @Nullable String meant) {
-        assertThat(SettingsReview.meant(given)).isEqualTo(meant);
+        assertThat(SettingsReview.suggestion(given)).isEqualTo(meant);
     }
 
     @Test
@@ -119,14 +119,16 @@ class SettingsOfNodesTest {
             })
     void aRunningBrokerAcceptsDynamicSettingsAndExplainsRejections(
             String name, String value, String message) {
-        assertThat(BrokerConfigs.refusalOfChange(Map.of(name, value)).map(Rejected::message))
+        assertThat(
+                        BrokerConfigs.dynamicChangeRejection(Map.of(name, value))
+                                .map(Rejection::message))
                 .isEqualTo(Optional.ofNullable(message));
     }
 
     @Test
     void aTopicMayHaveNoPolicy() {
-        assertThat(TopicConfigs.refusal(Map.of("cleanup.policy", ""))).isEmpty();
-        assertThat(BrokerConfigs.refusal(Map.of("group.consumer.assignors", ""))).isPresent();
+        assertThat(TopicConfigs.rejection(Map.of("cleanup.policy", ""))).isEmpty();
+        assertThat(BrokerConfigs.rejection(Map.of("group.consumer.assignors", ""))).isPresent();
     }
 
     @Test
@@ -175,10 +177,10 @@ class SettingsOfNodesTest {
             })
     void aGroupsSettingStaysWithinTheBrokersLimits(String name, String value, String message) {
         assertThat(
-                        GroupConfigs.refusal(
+                        GroupConfigs.rejection(
                                         Map.of(name, value),
                                         EffectiveConfigs.ofCluster(MetadataImage.EMPTY))
-                                .map(Rejected::message))
+                                .map(Rejection::message))
                 .contains(message);
     }
 

@@ -16,8 +16,8 @@ class DurableOverwriteTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void readersSeeTheNewBlocksAlthoughTheOldOnesWereCached(boolean isAligned, @TempDir Path folder)
-            throws IOException {
+    void readersSeeTheNewBlocksAlthoughTheOldOnesWereCached(
+            boolean isAligned, @TempDir Path directory) throws IOException {
         var expected = new byte[4 * BLOCK];
         new Random(1).nextBytes(expected);
         ByteBuffer blocks =
@@ -26,7 +26,7 @@ class DurableOverwriteTest {
                                 .alignedSlice(BLOCK)
                                 .slice(0, 2 * BLOCK)
                         : ByteBuffer.allocate(2 * BLOCK);
-        Path path = folder.resolve("file");
+        Path path = directory.resolve("file");
         try (AppendFile file = Disk.real().open(path)) {
             file.append(ByteBuffer.wrap(expected));
             file.sync();

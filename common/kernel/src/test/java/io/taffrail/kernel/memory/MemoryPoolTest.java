@@ -30,37 +30,37 @@ class MemoryPoolTest {
     @Test
     void aLargeRequestIsNotOvertakenBySmallOnes() {
         var share = new MemoryPool<String>(BYTES_MAX, WAITING_MAX);
-        assertThat(share.ask("first", 60)).isEqualTo(Verdict.TAKEN);
-        assertThat(share.ask("large", 80)).isEqualTo(Verdict.WAITS);
-        assertThat(share.ask("small", 10)).isEqualTo(Verdict.WAITS);
-        assertThat(share.giveBack(60)).containsExactly("large", "small");
+        assertThat(share.request("first", 60)).isEqualTo(Verdict.TAKEN);
+        assertThat(share.request("large", 80)).isEqualTo(Verdict.WAITS);
+        assertThat(share.request("small", 10)).isEqualTo(Verdict.WAITS);
+        assertThat(share.release(60)).containsExactly("large", "small");
     }
 
     @Test
     void aRequestLargerThanThePoolIsServedAlone() {
         var share = new MemoryPool<String>(BYTES_MAX, WAITING_MAX);
-        share.ask("first", 1);
-        assertThat(share.ask("huge", 1_000)).isEqualTo(Verdict.WAITS);
-        assertThat(share.giveBack(1)).containsExactly("huge");
-        assertThat(share.ask("next", 1)).isEqualTo(Verdict.WAITS);
+        share.request("first", 1);
+        assertThat(share.request("huge", 1_000)).isEqualTo(Verdict.WAITS);
+        assertThat(share.release(1)).containsExactly("huge");
+        assertThat(share.request("next", 1)).isEqualTo(Verdict.WAITS);
     }
 
     @Test
     void aCancelledRequestUnblocksThoseBehindIt() {
         var share = new MemoryPool<String>(BYTES_MAX, WAITING_MAX);
-        share.ask("first", 60);
-        share.ask("large", 80);
-        share.ask("small", 10);
-        assertThat(share.leave("large")).containsExactly("small");
+        share.request("first", 60);
+        share.request("large", 80);
+        share.request("small", 10);
+        assertThat(share.cancel("large")).containsExactly("small");
     }
 
     @Test
     void newWorkIsRejectedWhenManyWaitButWorkInProgressIsNot() {
         var share = new MemoryPool<Integer>(BYTES_MAX, 1);
-        share.ask(0, BYTES_MAX);
-        share.ask(1, 1);
-        assertThat(share.ask(2, 1)).isEqualTo(Verdict.REFUSED);
-        assertThat(share.askToGoOn(3, 1)).isEqualTo(Verdict.WAITS);
+        share.request(0, BYTES_MAX);
+        share.request(1, 1);
+        assertThat(share.request(2, 1)).isEqualTo(Verdict.REJECTED);
+        assertThat(share.requestInProgress(3, 1)).isEqualTo(Verdict.WAITS);
     }
 
     /** Replay one with {@code -Dseed=}. */
@@ -77,21 +77,21 @@ class MemoryPoolTest {
             if (random.nextInt(3) > 0 || holders.isEmpty()) {
                 int bytes = 1 + random.nextInt(BYTES_MAX);
                 wishes.put(who, bytes);
-                switch (share.ask(who, bytes)) {
+                switch (share.request(who, bytes)) {
                     case TAKEN -> {
                         assertThat(queue).as("those who waited before %s", who).isEmpty();
                         holders.put(who, bytes);
                     }
                     case WAITS -> queue.add(who);
-                    case REFUSED -> assertThat(queue).hasSize(WAITING_MAX);
+                    case REJECTED -> assertThat(queue).hasSize(WAITING_MAX);
                 }
             } else if (random.nextInt(5) == 0 && !queue.isEmpty()) {
                 int leaver = new ArrayList<>(queue).get(random.nextInt(queue.size()));
                 queue.remove(leaver);
-                served = share.leave(leaver);
+                served = share.cancel(leaver);
             } else {
                 int holder = new ArrayList<>(holders.keySet()).get(random.nextInt(holders.size()));
-                served = share.giveBack(holders.remove(holder));
+                served = share.release(holders.remove(holder));
             }
             for (int next : served) {
                 assertThat(next).isEqualTo(queue.remove());

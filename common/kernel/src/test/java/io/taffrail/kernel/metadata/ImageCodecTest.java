@@ -204,7 +204,7 @@ class ImageCodecTest {
     void damagedBytesNeverCauseAnExcessiveAllocation() {
         var random = new Random(11);
         byte[] bytes = ImageCodec.encode(new MetadataEntry(42, 1_700, "User:alice", everyEvent()));
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
             byte[] damaged = bytes.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
@@ -212,10 +212,10 @@ class ImageCodecTest {
             try {
                 ImageCodec.decodeEntry(ByteBuffer.wrap(damaged));
             } catch (UnreadableMetadata | IllegalArgumentException expected) {
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 
     @Test

@@ -135,16 +135,16 @@ class MetadataImageTest {
 
     @Test
     void topicNamesFollowKafkasRules() {
-        assertThat(TopicNames.objection("Orders.v2_x-1")).isEmpty();
-        assertThat(TopicNames.objection("a".repeat(249))).isEmpty();
-        assertThat(TopicNames.objection("a".repeat(250)))
+        assertThat(TopicNames.violation("Orders.v2_x-1")).isEmpty();
+        assertThat(TopicNames.violation("a".repeat(249))).isEmpty();
+        assertThat(TopicNames.violation("a".repeat(250)))
                 .hasValueSatisfying(text -> assertThat(text).contains("250").contains("249"));
-        assertThat(TopicNames.objection("")).isPresent();
-        assertThat(TopicNames.objection(".")).isPresent();
-        assertThat(TopicNames.objection("..")).isPresent();
-        assertThat(TopicNames.objection("a b"))
+        assertThat(TopicNames.violation("")).isPresent();
+        assertThat(TopicNames.violation(".")).isPresent();
+        assertThat(TopicNames.violation("..")).isPresent();
+        assertThat(TopicNames.violation("a b"))
                 .hasValueSatisfying(text -> assertThat(text).contains("position 1"));
-        assertThat(TopicNames.objection("ünï")).isPresent();
+        assertThat(TopicNames.violation("ünï")).isPresent();
     }
 
     private static TopicCreated created(String name, UUID id, int partitions) {

@@ -19,11 +19,11 @@ class ThreadWatchTest {
 
     @Test
     void aThreadThatExitsUnexpectedlyIsReportedAsLost() {
-        assertThat(watch.findLost()).isNull();
+        assertThat(watch.findDead()).isNull();
 
         isGone.set(true);
 
-        assertThat(watch.findLost()).isEqualTo("sync-data");
+        assertThat(watch.findDead()).isEqualTo("sync-data");
     }
 
     @Test
@@ -31,6 +31,6 @@ class ThreadWatchTest {
         isToldToEnd.set(true);
         isGone.set(true);
 
-        assertThat(watch.findLost()).isNull();
+        assertThat(watch.findDead()).isNull();
     }
 }

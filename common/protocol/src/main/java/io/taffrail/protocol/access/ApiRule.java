@@ -7,5 +7,5 @@ package io.taffrail.protocol.access;
 @FunctionalInterface
 interface ApiRule {
 
-    Ruling judge(Asked asked);
+    AuthorizationResult authorize(AuthorizationContext context);
 }

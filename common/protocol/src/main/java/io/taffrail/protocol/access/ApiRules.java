@@ -6,10 +6,10 @@ import static io.taffrail.kernel.access.Operation.CLUSTER_ACTION;
 import static io.taffrail.kernel.access.Operation.DESCRIBE;
 import static io.taffrail.kernel.access.Operation.DESCRIBE_CONFIGS;
 import static io.taffrail.kernel.access.Operation.READ;
-import static io.taffrail.protocol.access.WholeRules.FREE;
-import static io.taffrail.protocol.access.WholeRules.cluster;
-import static io.taffrail.protocol.access.WholeRules.clusterOrClose;
-import static io.taffrail.protocol.access.WholeRules.group;
+import static io.taffrail.protocol.access.WholeRequestRules.ALLOW_ALL;
+import static io.taffrail.protocol.access.WholeRequestRules.cluster;
+import static io.taffrail.protocol.access.WholeRequestRules.clusterOrClose;
+import static io.taffrail.protocol.access.WholeRequestRules.group;
 
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.protocol.wire.Api;
@@ -61,14 +61,14 @@ final class ApiRules {
     private static Map<Short, ApiRule> rules() {
         var rules = new Table();
         // The client is not authenticated yet.
-        rules.put(ApiKeys.API_VERSIONS, FREE);
-        rules.put(ApiKeys.SASL_HANDSHAKE, FREE);
-        rules.put(ApiKeys.SASL_AUTHENTICATE, FREE);
+        rules.put(ApiKeys.API_VERSIONS, ALLOW_ALL);
+        rules.put(ApiKeys.SASL_HANDSHAKE, ALLOW_ALL);
+        rules.put(ApiKeys.SASL_AUTHENTICATE, ALLOW_ALL);
 
         rules.put(ApiKeys.PRODUCE, RecordRules::produce);
         // The handler authorizes each partition on each read, because fetch sessions outlive a
         // request.
-        rules.put(ApiKeys.FETCH, FREE);
+        rules.put(ApiKeys.FETCH, ALLOW_ALL);
         rules.put(ApiKeys.LIST_OFFSETS, RecordRules::listOffsets);
         rules.put(ApiKeys.OFFSET_FOR_LEADER_EPOCH, RecordRules::offsetForLeaderEpoch);
         rules.put(ApiKeys.DELETE_RECORDS, RecordRules::deleteRecords);
@@ -79,7 +79,7 @@ final class ApiRules {
         rules.put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, MetadataRules::describeTopicPartitions);
         rules.put(ApiKeys.FIND_COORDINATOR, MetadataRules::findCoordinator);
         // Any client may list the nodes; the handler computes the authorized operations.
-        rules.put(ApiKeys.DESCRIBE_CLUSTER, FREE);
+        rules.put(ApiKeys.DESCRIBE_CLUSTER, ALLOW_ALL);
 
         rules.put(
                 ApiKeys.JOIN_GROUP,
@@ -107,8 +107,8 @@ final class ApiRules {
                         each -> String.valueOf(each.groupId())));
         rules.put(ApiKeys.SHARE_GROUP_HEARTBEAT, GroupRules::shareHeartbeat);
         // These name several groups and topics, which their handlers check one by one.
-        rules.put(ApiKeys.SHARE_GROUP_DESCRIBE, FREE);
-        rules.put(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, FREE);
+        rules.put(ApiKeys.SHARE_GROUP_DESCRIBE, ALLOW_ALL);
+        rules.put(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, ALLOW_ALL);
         rules.put(
                 ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
                 group(
@@ -136,12 +136,12 @@ final class ApiRules {
         rules.put(ApiKeys.DESCRIBE_TRANSACTIONS, TransactionRules::describe);
         rules.put(ApiKeys.LIST_TRANSACTIONS, TransactionRules::list);
 
-        rules.put(ApiKeys.CREATE_TOPICS, TopicRules::create);
-        rules.put(ApiKeys.DELETE_TOPICS, TopicRules::delete);
-        rules.put(ApiKeys.CREATE_PARTITIONS, TopicRules::createPartitions);
-        rules.put(ApiKeys.DESCRIBE_CONFIGS, ConfigRules::describe);
-        rules.put(ApiKeys.ALTER_CONFIGS, ConfigRules::alter);
-        rules.put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, ConfigRules::alterIncrementally);
+        rules.put(ApiKeys.CREATE_TOPICS, TopicAccessRules::create);
+        rules.put(ApiKeys.DELETE_TOPICS, TopicAccessRules::delete);
+        rules.put(ApiKeys.CREATE_PARTITIONS, TopicAccessRules::createPartitions);
+        rules.put(ApiKeys.DESCRIBE_CONFIGS, ConfigAccessRules::describe);
+        rules.put(ApiKeys.ALTER_CONFIGS, ConfigAccessRules::alter);
+        rules.put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, ConfigAccessRules::alterIncrementally);
         rules.put(ApiKeys.LIST_CONFIG_RESOURCES, cluster(DESCRIBE_CONFIGS));
 
         rules.put(ApiKeys.ELECT_LEADERS, cluster(ALTER));
@@ -158,7 +158,7 @@ final class ApiRules {
         rules.put(ApiKeys.CREATE_ACLS, cluster(ALTER));
         rules.put(ApiKeys.DELETE_ACLS, cluster(ALTER));
         rules.put(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, cluster(DESCRIBE));
-        rules.put(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, OwnRules::changePasswords);
+        rules.put(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, ExtensionApiRules::changePasswords);
         rules.put(ApiKeys.DESCRIBE_CLIENT_QUOTAS, cluster(DESCRIBE_CONFIGS));
         rules.put(ApiKeys.ALTER_CLIENT_QUOTAS, cluster(ALTER_CONFIGS));
 
@@ -185,17 +185,17 @@ final class ApiRules {
 
         // Taffrail's own APIs. As with Kafka's DescribeLogDirs, information about nodes, logs and
         // the history is available to users who may describe the cluster or the topic.
-        rules.put(ApiCatalog.HISTORY, OwnRules::history);
+        rules.put(ApiCatalog.HISTORY, ExtensionApiRules::history);
         rules.put(ApiCatalog.BROKER_COUNTERS, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_STATS, clusterOrClose(DESCRIBE));
-        rules.put(ApiCatalog.BROKER_COMPACTION, OwnRules::brokerCompaction);
-        rules.put(ApiCatalog.REFUSED_WRITES, clusterOrClose(DESCRIBE));
+        rules.put(ApiCatalog.BROKER_COMPACTION, ExtensionApiRules::brokerCompaction);
+        rules.put(ApiCatalog.REJECTED_WRITES, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.GROUP_REBALANCES, clusterOrClose(DESCRIBE));
-        rules.put(ApiCatalog.PARTITION_STANDING, OwnRules::partitionStanding);
-        rules.put(ApiCatalog.CHANGE_API_KEY, OwnRules::changeApiKey);
+        rules.put(ApiCatalog.PARTITION_STATUS, ExtensionApiRules::partitionStatus);
+        rules.put(ApiCatalog.CHANGE_API_KEY, ExtensionApiRules::changeApiKey);
         rules.put(ApiCatalog.CHANGE_ACCESS, clusterOrClose(CLUSTER_ACTION));
-        rules.put(ApiCatalog.APPEND_IF, OwnRules::appendIf);
-        rules.put(ApiCatalog.STRAY_LOGS, OwnRules::strayLogs);
+        rules.put(ApiCatalog.APPEND_IF, ExtensionApiRules::appendIf);
+        rules.put(ApiCatalog.STRAY_LOGS, ExtensionApiRules::strayLogs);
         return Map.copyOf(rules.byKey);
     }
 

@@ -57,7 +57,7 @@ final class AuditRules {
     private AuditRules() {}
 
     /** False for the routine requests of consumers and nodes. */
-    static boolean concerns(ApiMessage request) {
+    static boolean isAudited(ApiMessage request) {
         return switch (request) {
             case OffsetCommitRequestData commit ->
                     commit.generationIdOrMemberEpoch() < 0 && commit.memberId().isEmpty();
@@ -90,11 +90,11 @@ final class AuditRules {
                                             Map.of()))
                             .toList();
             case OffsetDeleteResponseData deleted
-                    when request instanceof OffsetDeleteRequestData asked
+                    when request instanceof OffsetDeleteRequestData requested
                             && deleted.errorCode() == 0 ->
                     ofGroup(
                             "OFFSETS_DELETED",
-                            asked.groupId(),
+                            requested.groupId(),
                             "partitions",
                             deleted.topics().stream()
                                     .flatMap(topic ->
@@ -105,13 +105,13 @@ final class AuditRules {
                                                                     + "-"
                                                                     + each.partitionIndex())));
             case OffsetCommitResponseData committed
-                    when request instanceof OffsetCommitRequestData asked ->
-                    offsetsSet(asked, committed);
+                    when request instanceof OffsetCommitRequestData requested ->
+                    offsetsSet(requested, committed);
             case AlterShareGroupOffsetsResponseData altered
-                    when request instanceof AlterShareGroupOffsetsRequestData asked ->
+                    when request instanceof AlterShareGroupOffsetsRequestData requested ->
                     ofGroup(
                             "OFFSETS_SET",
-                            asked.groupId(),
+                            requested.groupId(),
                             "partitions",
                             altered.responses().stream()
                                     .flatMap(topic ->
@@ -122,19 +122,20 @@ final class AuditRules {
                                                                     + "-"
                                                                     + each.partitionIndex())));
             case DeleteShareGroupOffsetsResponseData deleted
-                    when request instanceof DeleteShareGroupOffsetsRequestData asked ->
+                    when request instanceof DeleteShareGroupOffsetsRequestData requested ->
                     ofGroup(
                             "OFFSETS_DELETED",
-                            asked.groupId(),
+                            requested.groupId(),
                             "topics",
                             deleted.responses().stream()
                                     .filter(each -> each.errorCode() == 0)
                                     .map(each -> each.topicName()));
             case LeaveGroupResponseData left
-                    when request instanceof LeaveGroupRequestData asked && left.errorCode() == 0 ->
+                    when request instanceof LeaveGroupRequestData requested
+                            && left.errorCode() == 0 ->
                     ofGroup(
                             "MEMBERS_REMOVED",
-                            asked.groupId(),
+                            requested.groupId(),
                             "members",
                             left.members().stream()
                                     .filter(member -> member.errorCode() == 0)
@@ -143,26 +144,27 @@ final class AuditRules {
                                                     ? member.memberId()
                                                     : member.groupInstanceId()));
             case WriteTxnMarkersResponseData written
-                    when request instanceof WriteTxnMarkersRequestData asked ->
-                    markersWritten(asked, written);
+                    when request instanceof WriteTxnMarkersRequestData requested ->
+                    markersWritten(requested, written);
             case AddRaftVoterResponseData added
-                    when request instanceof AddRaftVoterRequestData asked
+                    when request instanceof AddRaftVoterRequestData requested
                             && added.errorCode() == 0 ->
                     ofCluster(
-                            "VOTER_ADDED", Map.of("controller", Integer.toString(asked.voterId())));
+                            "VOTER_ADDED",
+                            Map.of("controller", Integer.toString(requested.voterId())));
             case RemoveRaftVoterResponseData removed
-                    when request instanceof RemoveRaftVoterRequestData asked
+                    when request instanceof RemoveRaftVoterRequestData requested
                             && removed.errorCode() == 0 ->
                     ofCluster(
                             "VOTER_REMOVED",
-                            Map.of("controller", Integer.toString(asked.voterId())));
+                            Map.of("controller", Integer.toString(requested.voterId())));
             case StrayLogsResponse done
-                    when request instanceof StrayLogsRequest asked && done.errorCode() == 0 ->
+                    when request instanceof StrayLogsRequest requested && done.errorCode() == 0 ->
                     ofCluster(
-                            asked.action() == StrayLogsRequest.Action.ADOPT
+                            requested.action() == StrayLogsRequest.Action.ADOPT
                                     ? "STRAY_LOG_ADOPTED"
                                     : "STRAY_LOG_REMOVED",
-                            Map.of("path", asked.path()));
+                            Map.of("path", requested.path()));
             default -> List.of();
         };
     }

@@ -34,7 +34,7 @@ public final class AuditTrail {
 
     private final Supplier<MetadataImage> images;
     private final BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller;
-    private final Executor later;
+    private final Executor retryExecutor;
     private final Queue<Entry> waiting = new ArrayDeque<>();
 
     /**
@@ -49,10 +49,10 @@ public final class AuditTrail {
     AuditTrail(
             Supplier<MetadataImage> images,
             BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller,
-            Executor later) {
+            Executor retryExecutor) {
         this.images = images;
         this.controller = controller;
-        this.later = later;
+        this.retryExecutor = retryExecutor;
     }
 
     public static AuditTrail through(ControllerLink link) {
@@ -111,7 +111,7 @@ public final class AuditTrail {
                         .exceptionally(_ -> false)
                         .thenAcceptAsync(isStored -> {
                             if (!isStored && attempt < ATTEMPTS_MAX) {
-                                later.execute(() -> send(entry, attempt + 1));
+                                retryExecutor.execute(() -> send(entry, attempt + 1));
                                 return;
                             }
                             if (!isStored) {

@@ -71,7 +71,7 @@ public final class AuditedHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         ApiMessage request = exchange.request(ApiMessage.class);
         // A gateway audits the original HTTP request itself.
-        if (!exchange.isOfNode() && AuditRules.concerns(request)) {
+        if (!exchange.isFromNode() && AuditRules.isAudited(request)) {
             Caller caller = exchange.access().caller();
             InetSocketAddress peer = exchange.peer();
             exchange.onResponse(response -> {

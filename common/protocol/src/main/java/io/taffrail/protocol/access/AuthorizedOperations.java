@@ -21,7 +21,7 @@ import java.util.List;
 public final class AuthorizedOperations {
 
     /** The value in a response if the client did not request the operations. */
-    public static final int UNTOLD = Integer.MIN_VALUE;
+    public static final int OMITTED = Integer.MIN_VALUE;
 
     private static final List<Operation> OF_TOPIC =
             List.of(READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS);

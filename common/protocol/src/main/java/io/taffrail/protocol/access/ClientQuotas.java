@@ -24,19 +24,19 @@ public final class ClientQuotas {
     private static final long CLEAN_MS = TimeUnit.MINUTES.toMillis(1);
 
     /** The maximum throttle time for the request and connection quotas, as in Kafka. */
-    private static final long SHORT_WAIT_MS = 1_000;
+    private static final long SHORT_THROTTLE_MS = 1_000;
 
     /** Beyond this many recent clients, additional ones share one quota. */
-    private static final int USES_MAX = 20_000;
+    private static final int USAGES_MAX = 20_000;
 
     private static final QuotaEntity OVERFLOW = new QuotaEntity(null, null, null);
-    private static final long WINDOW_MS = TimeUnit.SECONDS.toMillis(QuotaUse.FULL_SECONDS + 1);
+    private static final long WINDOW_MS = TimeUnit.SECONDS.toMillis(QuotaUsage.FULL_SECONDS + 1);
 
     private final Supplier<AccessImage> quotas;
-    private final Map<Counted, QuotaUse> uses = new ConcurrentHashMap<>();
+    private final Map<UsageKey, QuotaUsage> usages = new ConcurrentHashMap<>();
     private final AtomicLong cleanedMs = new AtomicLong();
 
-    private record Counted(Object kind, Object sharers) {}
+    private record UsageKey(Object kind, Object sharers) {}
 
     /**
      * @param quotas supplies the current quotas
@@ -52,8 +52,10 @@ public final class ClientQuotas {
 
     /**
      * Records a client's usage.
+     *
      * @param amount bytes; hundredths of a second for {@link QuotaKey#REQUEST_PERCENTAGE};
-     * partitions for {@link QuotaKey#CONTROLLER_MUTATION_RATE}, where a negative amount is a refund
+     *     partitions for {@link QuotaKey#CONTROLLER_MUTATION_RATE}, where a negative amount is a
+     *     refund
      * @return the throttle time in milliseconds; 0 if the client is within its quota
      */
     public long count(String user, String clientId, QuotaKey key, double amount, long nowMs) {
@@ -61,22 +63,23 @@ public final class ClientQuotas {
     }
 
     /** The client's throttle time in milliseconds for its earlier usage. */
-    public long waitMs(String user, String clientId, QuotaKey key, long nowMs) {
+    public long throttleMs(String user, String clientId, QuotaKey key, long nowMs) {
         return count(user, clientId, key, 0, nowMs);
     }
 
     /**
      * Records a new connection, unless its address is over the connection rate quota.
+     *
      * @return the throttle time of the address in milliseconds; 0 if the connection is accepted
      */
     public long countConnection(String address, long nowMs) {
         QuotaKey key = QuotaKey.CONNECTION_CREATION_RATE;
         QuotaLimit limit = quotas.get().limit(address, key);
-        long waitMs = count(limit, key, 1, nowMs);
-        if (waitMs > 0) {
+        long throttleMs = count(limit, key, 1, nowMs);
+        if (throttleMs > 0) {
             count(limit, key, -1, nowMs);
         }
-        return waitMs;
+        return throttleMs;
     }
 
     /** How many bytes the client may fetch without exceeding its quota; 0 while it is throttled. */
@@ -90,53 +93,58 @@ public final class ClientQuotas {
             return 0;
         }
         return (int)
-                Math.clamp(use(limit, key, nowMs).left(limit.value(), nowMs), 1, Integer.MAX_VALUE);
+                Math.clamp(
+                        usage(limit, key, nowMs).remaining(limit.value(), nowMs),
+                        1,
+                        Integer.MAX_VALUE);
     }
 
     /**
      * Records usage in a token bucket, for HTTP clients. They cannot be muted, so their debt must
      * not expire with a window.
+     *
      * @param owner equal objects share the bucket
      * @return the owner's throttle time in milliseconds
      */
     public long spend(Object owner, double perS, int burstS, double amount, long nowMs) {
-        return use(new Counted(burstS, owner), () -> QuotaUse.bucket(burstS, nowMs), nowMs)
+        return usage(new UsageKey(burstS, owner), () -> QuotaUsage.bucket(burstS, nowMs), nowMs)
                 .count(amount, perS, nowMs);
     }
 
-    private QuotaUse use(QuotaLimit limit, QuotaKey key, long nowMs) {
-        return use(new Counted(key, limit.sharers()), () -> QuotaUse.of(key, nowMs), nowMs);
+    private QuotaUsage usage(QuotaLimit limit, QuotaKey key, long nowMs) {
+        return usage(new UsageKey(key, limit.sharers()), () -> QuotaUsage.of(key, nowMs), nowMs);
     }
 
-    private QuotaUse use(Counted counted, Supplier<QuotaUse> unused, long nowMs) {
-        forgetIdle(nowMs);
-        boolean isFull = uses.size() >= USES_MAX && !uses.containsKey(counted);
-        return uses.computeIfAbsent(
-                isFull ? new Counted(counted.kind(), OVERFLOW) : counted, _ -> unused.get());
+    private QuotaUsage usage(UsageKey usageKey, Supplier<QuotaUsage> unused, long nowMs) {
+        evictIdle(nowMs);
+        boolean isFull = usages.size() >= USAGES_MAX && !usages.containsKey(usageKey);
+        return usages.computeIfAbsent(
+                isFull ? new UsageKey(usageKey.kind(), OVERFLOW) : usageKey, _ -> unused.get());
     }
 
     private long count(@Nullable QuotaLimit limit, QuotaKey key, double amount, long nowMs) {
         if (limit == null) {
             return 0;
         }
-        long waitMs = use(limit, key, nowMs).count(amount, limit.value(), nowMs);
+        long throttleMs = usage(limit, key, nowMs).count(amount, limit.value(), nowMs);
         return switch (key) {
-            case REQUEST_PERCENTAGE, CONNECTION_CREATION_RATE -> Math.min(waitMs, SHORT_WAIT_MS);
-            case PRODUCER_BYTE_RATE, CONSUMER_BYTE_RATE, CONTROLLER_MUTATION_RATE -> waitMs;
+            case REQUEST_PERCENTAGE, CONNECTION_CREATION_RATE ->
+                    Math.min(throttleMs, SHORT_THROTTLE_MS);
+            case PRODUCER_BYTE_RATE, CONSUMER_BYTE_RATE, CONTROLLER_MUTATION_RATE -> throttleMs;
         };
     }
 
-    private void forgetIdle(long nowMs) {
+    private void evictIdle(long nowMs) {
         long lastMs = cleanedMs.get();
-        boolean isCrowded = uses.size() >= USES_MAX / 2;
-        if (Math.abs(nowMs - lastMs) >= (isCrowded ? SHORT_WAIT_MS : CLEAN_MS)
+        boolean isCrowded = usages.size() >= USAGES_MAX / 2;
+        if (Math.abs(nowMs - lastMs) >= (isCrowded ? SHORT_THROTTLE_MS : CLEAN_MS)
                 && cleanedMs.compareAndSet(lastMs, nowMs)) {
-            uses.values().removeIf(use -> use.idleMs(nowMs) >= (isCrowded ? WINDOW_MS : IDLE_MS));
+            usages.values().removeIf(use -> use.idleMs(nowMs) >= (isCrowded ? WINDOW_MS : IDLE_MS));
         }
     }
 
     /** The number of tracked clients, users and addresses. */
     int size() {
-        return uses.size();
+        return usages.size();
     }
 }

@@ -32,56 +32,59 @@ final class GroupRules {
     private GroupRules() {}
 
     /** A user who may not describe the cluster sees only the groups that they may describe. */
-    static Ruling list(Asked asked) {
-        return asked.access().allowsOnCluster(DESCRIBE)
-                ? Ruling.PASSED
-                : Ruling.filtered(
+    static AuthorizationResult list(AuthorizationContext context) {
+        return context.access().allowsOnCluster(DESCRIBE)
+                ? AuthorizationResult.ALLOWED
+                : AuthorizationResult.filtered(
                         ListGroupsResponseData.class,
                         response ->
                                 response.setGroups(
                                         response.groups().stream()
                                                 .filter(group ->
-                                                        mayDescribe(asked, group.groupId()))
+                                                        mayDescribe(context, group.groupId()))
                                                 .toList()));
     }
 
-    private static boolean mayDescribe(Asked asked, String groupId) {
-        return asked.allows(DESCRIBE, ResourceKind.GROUP, groupId);
+    private static boolean mayDescribe(AuthorizationContext context, String groupId) {
+        return context.allows(DESCRIBE, ResourceKind.GROUP, groupId);
     }
 
-    static Ruling describe(Asked asked) {
-        var request = asked.request(DescribeGroupsRequestData.class);
-        Split<String> groups = Split.of(request.groups(), id -> mayDescribe(asked, id));
+    static AuthorizationResult describe(AuthorizationContext context) {
+        var request = context.request(DescribeGroupsRequestData.class);
+        AuthorizedParts<String> groups =
+                AuthorizedParts.of(request.groups(), id -> mayDescribe(context, id));
         if (groups == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setGroups(groups.allowed());
-        return Ruling.amended(
-                groups.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                groups.hasAllowed(),
                 DescribeGroupsResponseData.class,
                 new DescribeGroupsResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.groups());
-                    groups.refused()
+                    groups.rejected()
                             .forEach(id -> all.add(DescribeGroupsResponse.groupError(id, DENIED)));
                     return response.setGroups(all);
                 });
     }
 
-    static Ruling delete(Asked asked) {
-        var request = asked.request(DeleteGroupsRequestData.class);
-        Split<String> groups =
-                Split.of(request.groupsNames(), id -> asked.allows(DELETE, ResourceKind.GROUP, id));
+    static AuthorizationResult delete(AuthorizationContext context) {
+        var request = context.request(DeleteGroupsRequestData.class);
+        AuthorizedParts<String> groups =
+                AuthorizedParts.of(
+                        request.groupsNames(),
+                        id -> context.allows(DELETE, ResourceKind.GROUP, id));
         if (groups == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setGroupsNames(groups.allowed());
-        return Ruling.amended(
-                groups.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                groups.hasAllowed(),
                 DeleteGroupsResponseData.class,
                 new DeleteGroupsResponseData(),
                 response -> {
-                    groups.refused().stream()
+                    groups.rejected().stream()
                             .distinct()
                             .forEach(id ->
                                     response.results()
@@ -94,56 +97,60 @@ final class GroupRules {
     }
 
     /** A member may subscribe only to topics that it may describe. */
-    static Ruling heartbeat(Asked asked) {
-        var request = asked.request(ConsumerGroupHeartbeatRequestData.class);
-        if (!asked.allows(READ, ResourceKind.GROUP, request.groupId())) {
-            return asked.refused(DENIED);
+    static AuthorizationResult heartbeat(AuthorizationContext context) {
+        var request = context.request(ConsumerGroupHeartbeatRequestData.class);
+        if (!context.allows(READ, ResourceKind.GROUP, request.groupId())) {
+            return context.reject(DENIED);
         }
         if (request.subscribedTopicNames() != null) {
             for (String topic : request.subscribedTopicNames()) {
-                if (!asked.allowsTopic(DESCRIBE, topic)) {
-                    return new Ruling.Refused(
+                if (!context.allowsTopic(DESCRIBE, topic)) {
+                    return new AuthorizationResult.Rejected(
                             new ConsumerGroupHeartbeatResponseData()
                                     .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
                                     .setErrorMessage(
-                                            asked.lack(DESCRIBE, ResourceKind.TOPIC, topic)));
+                                            context.denialMessage(
+                                                    DESCRIBE, ResourceKind.TOPIC, topic)));
                 }
             }
         }
-        return Ruling.PASSED;
+        return AuthorizationResult.ALLOWED;
     }
 
-    static Ruling shareHeartbeat(Asked asked) {
-        var request = asked.request(ShareGroupHeartbeatRequestData.class);
-        if (!asked.allows(READ, ResourceKind.GROUP, request.groupId())) {
-            return asked.refused(DENIED);
+    static AuthorizationResult shareHeartbeat(AuthorizationContext context) {
+        var request = context.request(ShareGroupHeartbeatRequestData.class);
+        if (!context.allows(READ, ResourceKind.GROUP, request.groupId())) {
+            return context.reject(DENIED);
         }
         boolean maySeeTopics =
                 request.subscribedTopicNames() == null
                         || request.subscribedTopicNames().stream()
-                                .allMatch(topic -> asked.allowsTopic(DESCRIBE, topic));
-        return maySeeTopics ? Ruling.PASSED : asked.refused(Errors.TOPIC_AUTHORIZATION_FAILED);
+                                .allMatch(topic -> context.allowsTopic(DESCRIBE, topic));
+        return maySeeTopics
+                ? AuthorizationResult.ALLOWED
+                : context.reject(Errors.TOPIC_AUTHORIZATION_FAILED);
     }
 
-    static Ruling describeConsumerGroups(Asked asked) {
-        var request = asked.request(ConsumerGroupDescribeRequestData.class);
-        Split<String> groups = Split.of(request.groupIds(), id -> mayDescribe(asked, id));
+    static AuthorizationResult describeConsumerGroups(AuthorizationContext context) {
+        var request = context.request(ConsumerGroupDescribeRequestData.class);
+        AuthorizedParts<String> groups =
+                AuthorizedParts.of(request.groupIds(), id -> mayDescribe(context, id));
         if (groups != null) {
             request.setGroupIds(groups.allowed());
         }
         UnaryOperator<ConsumerGroupDescribeResponseData> completed =
                 response -> {
                     var all = new ArrayList<DescribedGroup>();
-                    response.groups().forEach(group -> all.add(visible(asked, group)));
+                    response.groups().forEach(group -> all.add(visible(context, group)));
                     if (groups != null) {
-                        groups.refused().forEach(id -> all.add(refused(id, DENIED, null)));
+                        groups.rejected().forEach(id -> all.add(rejected(id, DENIED, null)));
                     }
                     return response.setGroups(all);
                 };
         return groups == null
-                ? Ruling.filtered(ConsumerGroupDescribeResponseData.class, completed)
-                : Ruling.amended(
-                        groups.isAnythingLeft(),
+                ? AuthorizationResult.filtered(ConsumerGroupDescribeResponseData.class, completed)
+                : AuthorizationResult.amended(
+                        groups.hasAllowed(),
                         ConsumerGroupDescribeResponseData.class,
                         new ConsumerGroupDescribeResponseData(),
                         completed);
@@ -152,22 +159,22 @@ final class GroupRules {
     /**
      * Hides the whole group, because a member shown without some of its partitions would look idle.
      */
-    private static DescribedGroup visible(Asked asked, DescribedGroup group) {
+    private static DescribedGroup visible(AuthorizationContext context, DescribedGroup group) {
         boolean isVisible =
                 group.members().stream()
                         .flatMap(
                                 member -> Stream.of(member.assignment(), member.targetAssignment()))
                         .flatMap(assignment -> assignment.topicPartitions().stream())
-                        .allMatch(topic -> asked.allowsTopic(DESCRIBE, topic.topicName()));
+                        .allMatch(topic -> context.allowsTopic(DESCRIBE, topic.topicName()));
         return isVisible
                 ? group
-                : refused(
+                : rejected(
                         group.groupId(),
                         Errors.TOPIC_AUTHORIZATION_FAILED,
                         "the group consumes topics that you are not authorized to describe");
     }
 
-    private static DescribedGroup refused(String groupId, Errors error, @Nullable String message) {
+    private static DescribedGroup rejected(String groupId, Errors error, @Nullable String message) {
         return new DescribedGroup()
                 .setGroupId(groupId)
                 .setErrorCode(error.code())

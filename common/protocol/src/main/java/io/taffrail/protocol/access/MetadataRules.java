@@ -29,43 +29,43 @@ import org.apache.kafka.common.protocol.Errors;
 final class MetadataRules {
 
     private static final short DENIED = Errors.TOPIC_AUTHORIZATION_FAILED.code();
-    private static final int SEVERAL_COORDINATORS_FROM = 4;
+    private static final int FIRST_BATCHED_VERSION = 4;
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
 
     private MetadataRules() {}
 
-    static Ruling metadata(Asked asked) {
-        var request = asked.request(MetadataRequestData.class);
+    static AuthorizationResult metadata(AuthorizationContext context) {
+        var request = context.request(MetadataRequestData.class);
         // An empty list means all topics in version 0; later versions use null.
-        boolean isOfAll =
-                request.topics() == null || asked.version() == 0 && request.topics().isEmpty();
-        if (isOfAll) {
-            return Ruling.filtered(
+        boolean isAllTopics =
+                request.topics() == null || context.version() == 0 && request.topics().isEmpty();
+        if (isAllTopics) {
+            return AuthorizationResult.filtered(
                     MetadataResponseData.class,
                     response -> {
                         response.topics()
-                                .removeIf(topic -> !asked.allowsTopic(DESCRIBE, topic.name()));
+                                .removeIf(topic -> !context.allowsTopic(DESCRIBE, topic.name()));
                         return response;
                     });
         }
-        Split<MetadataRequestTopic> topics =
-                Split.of(
+        AuthorizedParts<MetadataRequestTopic> topics =
+                AuthorizedParts.of(
                         request.topics(),
-                        topic -> asked.allowsTopic(DESCRIBE, topic.name(), topic.topicId()));
+                        topic -> context.allowsTopic(DESCRIBE, topic.name(), topic.topicId()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setTopics(topics.allowed());
-        return Ruling.amended(
+        return AuthorizationResult.amended(
                 MetadataResponseData.class,
                 response -> {
-                    if (!topics.isAnythingLeft()) {
+                    if (!topics.hasAllowed()) {
                         // In version 0, the emptied request has returned all topics.
                         response.topics().clear();
                     }
-                    topics.refused().forEach(topic -> response.topics().add(denied(topic)));
+                    topics.rejected().forEach(topic -> response.topics().add(denied(topic)));
                     return response;
                 });
     }
@@ -78,35 +78,36 @@ final class MetadataRules {
                 .setErrorCode(DENIED);
     }
 
-    static Ruling describeTopicPartitions(Asked asked) {
-        var request = asked.request(DescribeTopicPartitionsRequestData.class);
+    static AuthorizationResult describeTopicPartitions(AuthorizationContext context) {
+        var request = context.request(DescribeTopicPartitionsRequestData.class);
         if (request.topics().isEmpty()) {
             // Request the visible topics by name, so that a page's cursor cannot reveal a hidden
             // topic.
             List<TopicRequest> visible =
-                    asked.image().topics().stream()
+                    context.image().topics().stream()
                             .map(TopicImage::name)
-                            .filter(name -> asked.allowsTopic(DESCRIBE, name))
+                            .filter(name -> context.allowsTopic(DESCRIBE, name))
                             .map(name -> new TopicRequest().setName(name))
                             .toList();
             request.setTopics(visible);
             return visible.isEmpty()
-                    ? new Ruling.Refused(new DescribeTopicPartitionsResponseData())
-                    : Ruling.PASSED;
+                    ? new AuthorizationResult.Rejected(new DescribeTopicPartitionsResponseData())
+                    : AuthorizationResult.ALLOWED;
         }
-        Split<TopicRequest> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(DESCRIBE, topic.name()));
+        AuthorizedParts<TopicRequest> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(DESCRIBE, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         String firstTopic = request.cursor() == null ? "" : request.cursor().topicName();
         request.setTopics(topics.allowed());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 DescribeTopicPartitionsResponseData.class,
                 new DescribeTopicPartitionsResponseData(),
                 response -> {
-                    topics.refused().stream()
+                    topics.rejected().stream()
                             .map(TopicRequest::name)
                             .filter(name -> name.compareTo(firstTopic) >= 0)
                             .forEach(name ->
@@ -119,39 +120,40 @@ final class MetadataRules {
                 });
     }
 
-    static Ruling findCoordinator(Asked asked) {
-        var request = asked.request(FindCoordinatorRequestData.class);
+    static AuthorizationResult findCoordinator(AuthorizationContext context) {
+        var request = context.request(FindCoordinatorRequestData.class);
         byte kind = request.keyType();
         if (kind == SHARE) {
-            return asked.access().allowsOnCluster(CLUSTER_ACTION)
-                    ? Ruling.PASSED
-                    : asked.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
+            return context.access().allowsOnCluster(CLUSTER_ACTION)
+                    ? AuthorizationResult.ALLOWED
+                    : context.reject(Errors.CLUSTER_AUTHORIZATION_FAILED);
         }
-        if (asked.version() < SEVERAL_COORDINATORS_FROM) {
-            return mayFind(asked, kind, request.key())
-                    ? Ruling.PASSED
-                    : asked.refused(denialOf(kind));
+        if (context.version() < FIRST_BATCHED_VERSION) {
+            return mayFind(context, kind, request.key())
+                    ? AuthorizationResult.ALLOWED
+                    : context.reject(denialOf(kind));
         }
-        Split<String> keys = Split.of(request.coordinatorKeys(), key -> mayFind(asked, kind, key));
+        AuthorizedParts<String> keys =
+                AuthorizedParts.of(request.coordinatorKeys(), key -> mayFind(context, kind, key));
         if (keys == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setCoordinatorKeys(keys.allowed());
-        return Ruling.amended(
-                keys.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                keys.hasAllowed(),
                 FindCoordinatorResponseData.class,
                 new FindCoordinatorResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.coordinators());
-                    keys.refused().forEach(key -> all.add(denied(kind, key)));
+                    keys.rejected().forEach(key -> all.add(denied(kind, key)));
                     return response.setCoordinators(all);
                 });
     }
 
-    private static boolean mayFind(Asked asked, byte kind, String key) {
+    private static boolean mayFind(AuthorizationContext context, byte kind, String key) {
         return switch (kind) {
-            case GROUP -> asked.allows(DESCRIBE, ResourceKind.GROUP, key);
-            case TRANSACTION -> asked.allows(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, key);
+            case GROUP -> context.allows(DESCRIBE, ResourceKind.GROUP, key);
+            case TRANSACTION -> context.allows(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, key);
             // The handler rejects unknown key types.
             default -> true;
         };

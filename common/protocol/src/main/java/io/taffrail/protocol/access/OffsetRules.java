@@ -36,31 +36,31 @@ import org.apache.kafka.common.protocol.Errors;
 final class OffsetRules {
 
     private static final short DENIED = Errors.TOPIC_AUTHORIZATION_FAILED.code();
-    private static final int SEVERAL_GROUPS_FROM = 8;
+    private static final int FIRST_BATCHED_VERSION = 8;
     private static final long NO_OFFSET = -1;
 
     private OffsetRules() {}
 
-    static Ruling commit(Asked asked) {
-        var request = asked.request(OffsetCommitRequestData.class);
-        if (!asked.allows(READ, ResourceKind.GROUP, request.groupId())) {
-            return asked.refused(Errors.GROUP_AUTHORIZATION_FAILED);
+    static AuthorizationResult commit(AuthorizationContext context) {
+        var request = context.request(OffsetCommitRequestData.class);
+        if (!context.allows(READ, ResourceKind.GROUP, request.groupId())) {
+            return context.reject(Errors.GROUP_AUTHORIZATION_FAILED);
         }
-        Split<OffsetCommitRequestTopic> topics =
-                Split.of(
+        AuthorizedParts<OffsetCommitRequestTopic> topics =
+                AuthorizedParts.of(
                         request.topics(),
-                        topic -> asked.allowsTopic(READ, topic.name(), topic.topicId()));
+                        topic -> context.allowsTopic(READ, topic.name(), topic.topicId()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setTopics(topics.allowed());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 OffsetCommitResponseData.class,
                 new OffsetCommitResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.topics());
-                    topics.refused().forEach(topic -> all.add(denied(topic)));
+                    topics.rejected().forEach(topic -> all.add(denied(topic)));
                     return response.setTopics(all);
                 });
     }
@@ -78,23 +78,24 @@ final class OffsetRules {
                                 .toList());
     }
 
-    static Ruling delete(Asked asked) {
-        var request = asked.request(OffsetDeleteRequestData.class);
-        if (!asked.allows(DELETE, ResourceKind.GROUP, request.groupId())) {
-            return asked.refused(Errors.GROUP_AUTHORIZATION_FAILED);
+    static AuthorizationResult delete(AuthorizationContext context) {
+        var request = context.request(OffsetDeleteRequestData.class);
+        if (!context.allows(DELETE, ResourceKind.GROUP, request.groupId())) {
+            return context.reject(Errors.GROUP_AUTHORIZATION_FAILED);
         }
-        Split<OffsetDeleteRequestTopic> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(READ, topic.name()));
+        AuthorizedParts<OffsetDeleteRequestTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(READ, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
-        topics.takeOutOf(request.topics());
-        return Ruling.amended(
+        topics.removeDeniedFrom(request.topics());
+        return AuthorizationResult.amended(
                 OffsetDeleteResponseData.class,
                 response -> {
-                    boolean isOfAll = response.errorCode() != Errors.NONE.code();
-                    if (!isOfAll) {
-                        topics.refused().forEach(topic -> response.topics().add(denied(topic)));
+                    boolean hasTopLevelError = response.errorCode() != Errors.NONE.code();
+                    if (!hasTopLevelError) {
+                        topics.rejected().forEach(topic -> response.topics().add(denied(topic)));
                     }
                     return response;
                 });
@@ -112,38 +113,40 @@ final class OffsetRules {
         return result;
     }
 
-    static Ruling fetch(Asked asked) {
-        var request = asked.request(OffsetFetchRequestData.class);
-        return asked.version() < SEVERAL_GROUPS_FROM
-                ? fetchOfOne(asked, request)
-                : fetchOfSeveral(asked, request);
+    static AuthorizationResult fetch(AuthorizationContext context) {
+        var request = context.request(OffsetFetchRequestData.class);
+        return context.version() < FIRST_BATCHED_VERSION
+                ? fetchForOneGroup(context, request)
+                : fetchForSeveralGroups(context, request);
     }
 
-    private static Ruling fetchOfOne(Asked asked, OffsetFetchRequestData request) {
-        if (!asked.allows(DESCRIBE, ResourceKind.GROUP, request.groupId())) {
-            return asked.refused(Errors.GROUP_AUTHORIZATION_FAILED);
+    private static AuthorizationResult fetchForOneGroup(
+            AuthorizationContext context, OffsetFetchRequestData request) {
+        if (!context.allows(DESCRIBE, ResourceKind.GROUP, request.groupId())) {
+            return context.reject(Errors.GROUP_AUTHORIZATION_FAILED);
         }
         if (request.topics() == null) {
-            return Ruling.filtered(
+            return AuthorizationResult.filtered(
                     OffsetFetchResponseData.class,
                     response ->
                             response.setTopics(
                                     response.topics().stream()
                                             .filter(topic ->
-                                                    asked.allowsTopic(DESCRIBE, topic.name()))
+                                                    context.allowsTopic(DESCRIBE, topic.name()))
                                             .toList()));
         }
-        Split<OffsetFetchRequestTopic> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(DESCRIBE, topic.name()));
+        AuthorizedParts<OffsetFetchRequestTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(DESCRIBE, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setTopics(topics.allowed());
-        return Ruling.amended(
+        return AuthorizationResult.amended(
                 OffsetFetchResponseData.class,
                 response -> {
                     var all = new ArrayList<>(response.topics());
-                    topics.refused().forEach(topic -> all.add(denied(topic)));
+                    topics.rejected().forEach(topic -> all.add(denied(topic)));
                     return response.errorCode() == Errors.NONE.code()
                             ? response.setTopics(all)
                             : response;
@@ -164,46 +167,47 @@ final class OffsetRules {
                                 .toList());
     }
 
-    private static Ruling fetchOfSeveral(Asked asked, OffsetFetchRequestData request) {
-        Split<OffsetFetchRequestGroup> groups =
-                Split.of(
+    private static AuthorizationResult fetchForSeveralGroups(
+            AuthorizationContext context, OffsetFetchRequestData request) {
+        AuthorizedParts<OffsetFetchRequestGroup> groups =
+                AuthorizedParts.of(
                         request.groups(),
-                        group -> asked.allows(DESCRIBE, ResourceKind.GROUP, group.groupId()));
+                        group -> context.allows(DESCRIBE, ResourceKind.GROUP, group.groupId()));
         if (groups != null) {
             request.setGroups(groups.allowed());
         }
         Map<String, List<OffsetFetchRequestTopics>> denied = new HashMap<>();
-        boolean isAnyOfAll = false;
+        boolean requestsAllTopics = false;
         for (OffsetFetchRequestGroup group : request.groups()) {
-            isAnyOfAll |= group.topics() == null;
-            Split<OffsetFetchRequestTopics> topics =
+            requestsAllTopics |= group.topics() == null;
+            AuthorizedParts<OffsetFetchRequestTopics> topics =
                     group.topics() == null
                             ? null
-                            : Split.of(
+                            : AuthorizedParts.of(
                                     group.topics(),
                                     topic ->
-                                            asked.allowsTopic(
+                                            context.allowsTopic(
                                                     DESCRIBE, topic.name(), topic.topicId()));
             if (topics != null) {
                 group.setTopics(topics.allowed());
-                denied.put(group.groupId(), topics.refused());
+                denied.put(group.groupId(), topics.rejected());
             }
         }
-        if (groups == null && denied.isEmpty() && !isAnyOfAll) {
-            return Ruling.PASSED;
+        if (groups == null && denied.isEmpty() && !requestsAllTopics) {
+            return AuthorizationResult.ALLOWED;
         }
         UnaryOperator<OffsetFetchResponseData> completed =
                 response -> {
                     var all = new ArrayList<>(response.groups());
-                    all.forEach(group -> complete(asked, group, denied));
+                    all.forEach(group -> complete(context, group, denied));
                     if (groups != null) {
-                        groups.refused().forEach(group -> all.add(denied(group)));
+                        groups.rejected().forEach(group -> all.add(denied(group)));
                     }
                     return response.setGroups(all);
                 };
         return groups == null && denied.isEmpty()
-                ? Ruling.filtered(OffsetFetchResponseData.class, completed)
-                : Ruling.amended(
+                ? AuthorizationResult.filtered(OffsetFetchResponseData.class, completed)
+                : AuthorizationResult.amended(
                         !request.groups().isEmpty(),
                         OffsetFetchResponseData.class,
                         new OffsetFetchResponseData(),
@@ -221,7 +225,7 @@ final class OffsetRules {
      * that were requested by name.
      */
     private static void complete(
-            Asked asked,
+            AuthorizationContext context,
             OffsetFetchResponseGroup group,
             Map<String, List<OffsetFetchRequestTopics>> denied) {
         if (group.errorCode() != Errors.NONE.code()) {
@@ -229,7 +233,7 @@ final class OffsetRules {
         }
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         for (OffsetFetchResponseTopics topic : group.topics()) {
-            if (asked.allowsTopic(DESCRIBE, topic.name(), topic.topicId())) {
+            if (context.allowsTopic(DESCRIBE, topic.name(), topic.topicId())) {
                 topics.add(topic);
             }
         }

@@ -50,40 +50,41 @@ final class RecordRules {
 
     private RecordRules() {}
 
-    static Ruling produce(Asked asked) {
-        var request = asked.request(ProduceRequestData.class);
+    static AuthorizationResult produce(AuthorizationContext context) {
+        var request = context.request(ProduceRequestData.class);
         String transactionalId = request.transactionalId();
         if (transactionalId != null
-                && !asked.allows(WRITE, ResourceKind.TRANSACTIONAL_ID, transactionalId)) {
-            return asked.refused(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+                && !context.allows(WRITE, ResourceKind.TRANSACTIONAL_ID, transactionalId)) {
+            return context.reject(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
         }
-        Split<TopicProduceData> topics =
-                Split.of(
+        AuthorizedParts<TopicProduceData> topics =
+                AuthorizedParts.of(
                         request.topicData(),
-                        topic -> asked.allowsTopic(WRITE, topic.name(), topic.topicId()));
+                        topic -> context.allowsTopic(WRITE, topic.name(), topic.topicId()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         if (request.acks() == 0) {
             // With acks=0 the producer reads no response, but notices a closed connection.
-            return new Ruling.Refused(null);
+            return new AuthorizationResult.Rejected(null);
         }
-        topics.takeOutOf(request.topicData());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        topics.removeDeniedFrom(request.topicData());
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 ProduceResponseData.class,
                 new ProduceResponseData(),
                 response -> {
-                    topics.refused()
-                            .forEach(topic -> response.responses().add(denied(asked, topic)));
+                    topics.rejected()
+                            .forEach(topic -> response.responses().add(denied(context, topic)));
                     return response;
                 });
     }
 
-    private static TopicProduceResponse denied(Asked asked, TopicProduceData topic) {
+    private static TopicProduceResponse denied(
+            AuthorizationContext context, TopicProduceData topic) {
         // Do not reveal the name to a caller that knows only the id.
         String known = topic.name().isEmpty() ? topic.topicId().toString() : topic.name();
-        String why = asked.lack(WRITE, ResourceKind.TOPIC, known);
+        String why = context.denialMessage(WRITE, ResourceKind.TOPIC, known);
         List<PartitionProduceResponse> partitions =
                 topic.partitionData().stream()
                         .map(data ->
@@ -100,42 +101,45 @@ final class RecordRules {
                 .setPartitionResponses(partitions);
     }
 
-    static Ruling initProducerId(Asked asked) {
-        var request = asked.request(InitProducerIdRequestData.class);
+    static AuthorizationResult initProducerId(AuthorizationContext context) {
+        var request = context.request(InitProducerIdRequestData.class);
         String transactionalId = request.transactionalId();
         if (transactionalId != null) {
             boolean isAllowed =
-                    asked.allows(WRITE, ResourceKind.TRANSACTIONAL_ID, transactionalId)
+                    context.allows(WRITE, ResourceKind.TRANSACTIONAL_ID, transactionalId)
                             && (!request.enable2Pc()
-                                    || asked.allows(
+                                    || context.allows(
                                             TWO_PHASE_COMMIT,
                                             ResourceKind.TRANSACTIONAL_ID,
                                             transactionalId));
             return isAllowed
-                    ? Ruling.PASSED
-                    : asked.refused(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+                    ? AuthorizationResult.ALLOWED
+                    : context.reject(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
         }
         boolean isAllowed =
-                asked.access().allowsOnCluster(IDEMPOTENT_WRITE)
-                        || asked.access().allowsAny(WRITE, ResourceKind.TOPIC);
-        return isAllowed ? Ruling.PASSED : asked.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
+                context.access().allowsOnCluster(IDEMPOTENT_WRITE)
+                        || context.access().allowsAny(WRITE, ResourceKind.TOPIC);
+        return isAllowed
+                ? AuthorizationResult.ALLOWED
+                : context.reject(Errors.CLUSTER_AUTHORIZATION_FAILED);
     }
 
-    static Ruling listOffsets(Asked asked) {
-        var request = asked.request(ListOffsetsRequestData.class);
-        Split<ListOffsetsTopic> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(DESCRIBE, topic.name()));
+    static AuthorizationResult listOffsets(AuthorizationContext context) {
+        var request = context.request(ListOffsetsRequestData.class);
+        AuthorizedParts<ListOffsetsTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(DESCRIBE, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setTopics(topics.allowed());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 ListOffsetsResponseData.class,
                 new ListOffsetsResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.topics());
-                    topics.refused().forEach(topic -> all.add(denied(topic)));
+                    topics.rejected().forEach(topic -> all.add(denied(topic)));
                     return response.setTopics(all);
                 });
     }
@@ -155,23 +159,24 @@ final class RecordRules {
     }
 
     /** Followers need CLUSTER_ACTION on the cluster; consumers need DESCRIBE on the topic. */
-    static Ruling offsetForLeaderEpoch(Asked asked) {
-        var request = asked.request(OffsetForLeaderEpochRequestData.class);
-        if (asked.access().allowsOnCluster(CLUSTER_ACTION)) {
-            return Ruling.PASSED;
+    static AuthorizationResult offsetForLeaderEpoch(AuthorizationContext context) {
+        var request = context.request(OffsetForLeaderEpochRequestData.class);
+        if (context.access().allowsOnCluster(CLUSTER_ACTION)) {
+            return AuthorizationResult.ALLOWED;
         }
-        Split<OffsetForLeaderTopic> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(DESCRIBE, topic.topic()));
+        AuthorizedParts<OffsetForLeaderTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(DESCRIBE, topic.topic()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
-        topics.takeOutOf(request.topics());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        topics.removeDeniedFrom(request.topics());
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 OffsetForLeaderEpochResponseData.class,
                 new OffsetForLeaderEpochResponseData(),
                 response -> {
-                    topics.refused().forEach(topic -> response.topics().add(denied(topic)));
+                    topics.rejected().forEach(topic -> response.topics().add(denied(topic)));
                     return response;
                 });
     }
@@ -188,20 +193,21 @@ final class RecordRules {
                                 .toList());
     }
 
-    static Ruling deleteRecords(Asked asked) {
-        var request = asked.request(DeleteRecordsRequestData.class);
-        Split<DeleteRecordsTopic> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(DELETE, topic.name()));
+    static AuthorizationResult deleteRecords(AuthorizationContext context) {
+        var request = context.request(DeleteRecordsRequestData.class);
+        AuthorizedParts<DeleteRecordsTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(DELETE, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setTopics(topics.allowed());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 DeleteRecordsResponseData.class,
                 new DeleteRecordsResponseData(),
                 response -> {
-                    topics.refused().forEach(topic -> response.topics().add(denied(topic)));
+                    topics.rejected().forEach(topic -> response.topics().add(denied(topic)));
                     return response;
                 });
     }
@@ -219,27 +225,28 @@ final class RecordRules {
         return result;
     }
 
-    static Ruling describeProducers(Asked asked) {
-        var request = asked.request(DescribeProducersRequestData.class);
-        Split<TopicRequest> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(READ, topic.name()));
+    static AuthorizationResult describeProducers(AuthorizationContext context) {
+        var request = context.request(DescribeProducersRequestData.class);
+        AuthorizedParts<TopicRequest> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(READ, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setTopics(topics.allowed());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 DescribeProducersResponseData.class,
                 new DescribeProducersResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.topics());
-                    topics.refused().forEach(topic -> all.add(denied(asked, topic)));
+                    topics.rejected().forEach(topic -> all.add(denied(context, topic)));
                     return response.setTopics(all);
                 });
     }
 
-    private static TopicResponse denied(Asked asked, TopicRequest topic) {
-        String why = asked.lack(READ, ResourceKind.TOPIC, topic.name());
+    private static TopicResponse denied(AuthorizationContext context, TopicRequest topic) {
+        String why = context.denialMessage(READ, ResourceKind.TOPIC, topic.name());
         return new TopicResponse()
                 .setName(topic.name())
                 .setPartitions(

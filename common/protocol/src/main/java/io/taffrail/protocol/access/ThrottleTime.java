@@ -44,26 +44,26 @@ final class ThrottleTime {
     private ThrottleTime() {}
 
     /** Returns 0 if the response has no such field. */
-    static int of(ApiMessage answer) {
-        Field field = FIELDS.get(answer.getClass());
+    static int of(ApiMessage response) {
+        Field field = FIELDS.get(response.getClass());
         if (field == null) {
             return 0;
         }
         try {
-            return (int) field.getter.invokeExact(answer);
+            return (int) field.getter.invokeExact(response);
         } catch (Throwable failure) {
             throw new IllegalStateException("throttleTimeMs cannot be read", failure);
         }
     }
 
     /** Does nothing if the response has no such field. */
-    static void set(ApiMessage answer, int ms) {
-        Field field = FIELDS.get(answer.getClass());
+    static void set(ApiMessage response, int ms) {
+        Field field = FIELDS.get(response.getClass());
         if (field == null) {
             return;
         }
         try {
-            field.setter.invokeExact(answer, ms);
+            field.setter.invokeExact(response, ms);
         } catch (Throwable failure) {
             throw new IllegalStateException("throttleTimeMs cannot be set", failure);
         }

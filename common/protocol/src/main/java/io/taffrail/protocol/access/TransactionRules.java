@@ -36,38 +36,38 @@ final class TransactionRules {
 
     private static final Errors DENIED = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
     private static final short TOPIC_DENIED = Errors.TOPIC_AUTHORIZATION_FAILED.code();
-    private static final int OF_NODES_FROM = 4;
+    private static final int FIRST_NODE_VERSION = 4;
 
     private TransactionRules() {}
 
-    private static boolean mayWrite(Asked asked, String transactionalId) {
-        return asked.allows(WRITE, ResourceKind.TRANSACTIONAL_ID, transactionalId);
+    private static boolean mayWrite(AuthorizationContext context, String transactionalId) {
+        return context.allows(WRITE, ResourceKind.TRANSACTIONAL_ID, transactionalId);
     }
 
     /** Clients send the older versions. If any topic is denied, no partition is added. */
-    static Ruling addPartitions(Asked asked) {
-        if (asked.version() >= OF_NODES_FROM) {
-            return asked.access().allowsOnCluster(CLUSTER_ACTION)
-                    ? Ruling.PASSED
-                    : asked.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
+    static AuthorizationResult addPartitions(AuthorizationContext context) {
+        if (context.version() >= FIRST_NODE_VERSION) {
+            return context.access().allowsOnCluster(CLUSTER_ACTION)
+                    ? AuthorizationResult.ALLOWED
+                    : context.reject(Errors.CLUSTER_AUTHORIZATION_FAILED);
         }
-        var request = asked.request(AddPartitionsToTxnRequestData.class);
-        if (!mayWrite(asked, request.v3AndBelowTransactionalId())) {
-            return asked.refused(DENIED);
+        var request = context.request(AddPartitionsToTxnRequestData.class);
+        if (!mayWrite(context, request.v3AndBelowTransactionalId())) {
+            return context.reject(DENIED);
         }
-        Split<AddPartitionsToTxnTopic> topics =
-                Split.of(
+        AuthorizedParts<AddPartitionsToTxnTopic> topics =
+                AuthorizedParts.of(
                         request.v3AndBelowTopics(),
-                        topic -> asked.allowsTopic(WRITE, topic.name()));
+                        topic -> context.allowsTopic(WRITE, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         var results = new AddPartitionsToTxnTopicResultCollection();
-        topics.refused().forEach(topic -> results.add(result(topic, TOPIC_DENIED)));
+        topics.rejected().forEach(topic -> results.add(result(topic, TOPIC_DENIED)));
         topics.allowed()
                 .forEach(
                         topic -> results.add(result(topic, Errors.OPERATION_NOT_ATTEMPTED.code())));
-        return new Ruling.Refused(
+        return new AuthorizationResult.Rejected(
                 new AddPartitionsToTxnResponseData().setResultsByTopicV3AndBelow(results));
     }
 
@@ -83,43 +83,44 @@ final class TransactionRules {
         return result;
     }
 
-    static Ruling addOffsets(Asked asked) {
-        var request = asked.request(AddOffsetsToTxnRequestData.class);
-        if (!mayWrite(asked, request.transactionalId())) {
-            return asked.refused(DENIED);
+    static AuthorizationResult addOffsets(AuthorizationContext context) {
+        var request = context.request(AddOffsetsToTxnRequestData.class);
+        if (!mayWrite(context, request.transactionalId())) {
+            return context.reject(DENIED);
         }
-        return asked.allows(READ, ResourceKind.GROUP, request.groupId())
-                ? Ruling.PASSED
-                : asked.refused(Errors.GROUP_AUTHORIZATION_FAILED);
+        return context.allows(READ, ResourceKind.GROUP, request.groupId())
+                ? AuthorizationResult.ALLOWED
+                : context.reject(Errors.GROUP_AUTHORIZATION_FAILED);
     }
 
-    static Ruling end(Asked asked) {
-        return mayWrite(asked, asked.request(EndTxnRequestData.class).transactionalId())
-                ? Ruling.PASSED
-                : asked.refused(DENIED);
+    static AuthorizationResult end(AuthorizationContext context) {
+        return mayWrite(context, context.request(EndTxnRequestData.class).transactionalId())
+                ? AuthorizationResult.ALLOWED
+                : context.reject(DENIED);
     }
 
-    static Ruling commitOffsets(Asked asked) {
-        var request = asked.request(TxnOffsetCommitRequestData.class);
-        if (!mayWrite(asked, request.transactionalId())) {
-            return asked.refused(DENIED);
+    static AuthorizationResult commitOffsets(AuthorizationContext context) {
+        var request = context.request(TxnOffsetCommitRequestData.class);
+        if (!mayWrite(context, request.transactionalId())) {
+            return context.reject(DENIED);
         }
-        if (!asked.allows(READ, ResourceKind.GROUP, request.groupId())) {
-            return asked.refused(Errors.GROUP_AUTHORIZATION_FAILED);
+        if (!context.allows(READ, ResourceKind.GROUP, request.groupId())) {
+            return context.reject(Errors.GROUP_AUTHORIZATION_FAILED);
         }
-        Split<TxnOffsetCommitRequestTopic> topics =
-                Split.of(request.topics(), topic -> asked.allowsTopic(READ, topic.name()));
+        AuthorizedParts<TxnOffsetCommitRequestTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(READ, topic.name()));
         if (topics == null) {
-            return Ruling.PASSED;
+            return AuthorizationResult.ALLOWED;
         }
         request.setTopics(topics.allowed());
-        return Ruling.amended(
-                topics.isAnythingLeft(),
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
                 TxnOffsetCommitResponseData.class,
                 new TxnOffsetCommitResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.topics());
-                    topics.refused().forEach(topic -> all.add(denied(topic)));
+                    topics.rejected().forEach(topic -> all.add(denied(topic)));
                     return response.setTopics(all);
                 });
     }
@@ -137,32 +138,35 @@ final class TransactionRules {
     }
 
     /** Sent by coordinators, and by administrators who abort a hanging transaction (KIP-664). */
-    static Ruling writeMarkers(Asked asked) {
+    static AuthorizationResult writeMarkers(AuthorizationContext context) {
         boolean isAllowed =
-                asked.access().allowsOnCluster(CLUSTER_ACTION)
-                        || asked.access().allowsOnCluster(ALTER);
-        return isAllowed ? Ruling.PASSED : asked.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
+                context.access().allowsOnCluster(CLUSTER_ACTION)
+                        || context.access().allowsOnCluster(ALTER);
+        return isAllowed
+                ? AuthorizationResult.ALLOWED
+                : context.reject(Errors.CLUSTER_AUTHORIZATION_FAILED);
     }
 
     /** Each transaction lists only the topics that the user may describe. */
-    static Ruling describe(Asked asked) {
-        var request = asked.request(DescribeTransactionsRequestData.class);
-        Split<String> ids = Split.of(request.transactionalIds(), id -> mayDescribe(asked, id));
+    static AuthorizationResult describe(AuthorizationContext context) {
+        var request = context.request(DescribeTransactionsRequestData.class);
+        AuthorizedParts<String> ids =
+                AuthorizedParts.of(request.transactionalIds(), id -> mayDescribe(context, id));
         if (ids != null) {
             request.setTransactionalIds(ids.allowed());
         }
-        List<String> refused = ids == null ? List.of() : ids.refused();
-        return Ruling.amended(
-                ids == null || ids.isAnythingLeft(),
+        List<String> rejected = ids == null ? List.of() : ids.rejected();
+        return AuthorizationResult.amended(
+                ids == null || ids.hasAllowed(),
                 DescribeTransactionsResponseData.class,
                 new DescribeTransactionsResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.transactionStates());
                     all.forEach(state ->
                             state.topics()
-                                    .removeIf(
-                                            topic -> !asked.allowsTopic(DESCRIBE, topic.topic())));
-                    refused.forEach(id ->
+                                    .removeIf(topic ->
+                                            !context.allowsTopic(DESCRIBE, topic.topic())));
+                    rejected.forEach(id ->
                             all.add(
                                     new TransactionState()
                                             .setTransactionalId(id)
@@ -171,18 +175,18 @@ final class TransactionRules {
                 });
     }
 
-    private static boolean mayDescribe(Asked asked, String transactionalId) {
-        return asked.allows(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, transactionalId);
+    private static boolean mayDescribe(AuthorizationContext context, String transactionalId) {
+        return context.allows(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, transactionalId);
     }
 
-    static Ruling list(Asked asked) {
-        return Ruling.filtered(
+    static AuthorizationResult list(AuthorizationContext context) {
+        return AuthorizationResult.filtered(
                 ListTransactionsResponseData.class,
                 response ->
                         response.setTransactionStates(
                                 response.transactionStates().stream()
                                         .filter(state ->
-                                                mayDescribe(asked, state.transactionalId()))
+                                                mayDescribe(context, state.transactionalId()))
                                         .toList()));
     }
 }

@@ -38,10 +38,10 @@ public final class AccessDescriptions {
         AclFilter filter;
         try {
             filter = AclMessages.filter(request);
-        } catch (IllegalArgumentException unusable) {
+        } catch (IllegalArgumentException invalid) {
             return new DescribeAclsResponseData()
                     .setErrorCode(Errors.INVALID_REQUEST.code())
-                    .setErrorMessage(unusable.getMessage());
+                    .setErrorMessage(invalid.getMessage());
         }
         return new DescribeAclsResponseData()
                 .setResources(
@@ -53,14 +53,14 @@ public final class AccessDescriptions {
     public static DescribeUserScramCredentialsResponseData users(
             DescribeUserScramCredentialsRequestData request, AccessImage access) {
         var response = new DescribeUserScramCredentialsResponseData();
-        List<UserName> asked = request.users();
-        if (asked == null || asked.isEmpty()) {
+        List<UserName> requested = request.users();
+        if (requested == null || requested.isEmpty()) {
             access.users().forEach(user -> response.results().add(user(user, access)));
             return response;
         }
         Set<String> seen = new LinkedHashSet<>();
         Set<String> repeated = new HashSet<>();
-        for (UserName user : asked) {
+        for (UserName user : requested) {
             if (!seen.add(user.name())) {
                 repeated.add(user.name());
             }
@@ -69,7 +69,7 @@ public final class AccessDescriptions {
             response.results()
                     .add(
                             repeated.contains(user)
-                                    ? refused(
+                                    ? errorResult(
                                             user,
                                             Errors.DUPLICATE_RESOURCE,
                                             "user '" + user + "' is listed more than once")
@@ -81,7 +81,8 @@ public final class AccessDescriptions {
     private static DescribeUserScramCredentialsResult user(String user, AccessImage access) {
         Collection<ScramCredential> credentials = access.credentials(user).values();
         if (credentials.isEmpty()) {
-            return refused(user, Errors.RESOURCE_NOT_FOUND, "user '" + user + "' has no password");
+            return errorResult(
+                    user, Errors.RESOURCE_NOT_FOUND, "user '" + user + "' has no password");
         }
         return new DescribeUserScramCredentialsResult()
                 .setUser(user)
@@ -97,7 +98,7 @@ public final class AccessDescriptions {
                                 .toList());
     }
 
-    private static DescribeUserScramCredentialsResult refused(
+    private static DescribeUserScramCredentialsResult errorResult(
             String user, Errors error, String message) {
         return new DescribeUserScramCredentialsResult()
                 .setUser(user)
@@ -110,10 +111,10 @@ public final class AccessDescriptions {
         QuotaFilter filter;
         try {
             filter = QuotaFilter.of(request);
-        } catch (IllegalArgumentException unusable) {
+        } catch (IllegalArgumentException invalid) {
             return new DescribeClientQuotasResponseData()
                     .setErrorCode(Errors.INVALID_REQUEST.code())
-                    .setErrorMessage(unusable.getMessage())
+                    .setErrorMessage(invalid.getMessage())
                     .setEntries(null);
         }
         var entries = new ArrayList<EntryData>();
@@ -140,6 +141,7 @@ public final class AccessDescriptions {
 
     /**
      * Selects quota entities by their components.
+     *
      * @param isStrict whether to exclude entities that have additional components
      */
     private record QuotaFilter(Map<String, Part> parts, boolean isStrict) {

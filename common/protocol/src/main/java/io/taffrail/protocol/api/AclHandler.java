@@ -2,7 +2,7 @@ package io.taffrail.protocol.api;
 
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.protocol.errors.Refusal;
+import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -46,6 +46,7 @@ public final class AclHandler implements ApiHandler {
 
     /**
      * One handler per API. Changes go to the controller; any node can describe ACLs.
+     *
      * @param rules this node's current access rules
      */
     public static List<ApiHandler> all(ControllerLink link, Supplier<AccessRules> rules) {
@@ -61,7 +62,7 @@ public final class AclHandler implements ApiHandler {
     public static ApiMessage disabled(short version, ApiMessage request) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         return Objects.requireNonNull(
-                Refusal.of(api, version, request, NO_AUTHORIZER), "a response");
+                KafkaErrorResponse.of(api, version, request, NO_AUTHORIZER), "a response");
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class DescribeClusterHandler implements ApiHandler {
                         .setClusterAuthorizedOperations(
                                 request.includeClusterAuthorizedOperations()
                                         ? AuthorizedOperations.ofCluster(exchange.access())
-                                        : AuthorizedOperations.UNTOLD)
+                                        : AuthorizedOperations.OMITTED)
                         .setControllerId(Listeners.controllerId(reachable));
         for (Listeners.Reachable node : reachable) {
             response.brokers()

@@ -82,7 +82,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
             // Client telemetry is not supported, so no subscription has a configuration.
             case CLIENT_METRICS -> result;
             case BROKER_LOGGER, UNKNOWN ->
-                    refuse(
+                    reject(
                             result,
                             Errors.INVALID_REQUEST,
                             "configs of resource type "
@@ -98,14 +98,14 @@ public final class DescribeConfigsHandler implements ApiHandler {
             DescribeConfigsResult result) {
         String topic = resource.resourceName();
         if (image.topic(topic) == null) {
-            return refuse(
+            return reject(
                     result,
                     Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic '" + topic + "' does not exist");
         }
         EffectiveConfigs effective = configs.apply(image);
         for (ConfigKey key : TopicConfigs.all().keys()) {
-            if (isAsked(resource, key)) {
+            if (isRequested(resource, key)) {
                 result.configs().add(entry(request, effective.topicValue(topic, key)));
             }
         }
@@ -120,7 +120,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
             DescribeConfigsResult result) {
         EffectiveConfigs effective = configs.apply(image);
         for (ConfigKey key : GroupConfigs.all().keys()) {
-            if (isAsked(resource, key)) {
+            if (isRequested(resource, key)) {
                 ConfigValue value = effective.groupValue(resource.resourceName(), key);
                 result.configs().add(entry(request, value));
             }
@@ -136,7 +136,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
         String broker = resource.resourceName();
         boolean isThisNode = broker.equals(Integer.toString(nodeId));
         if (!isThisNode && !broker.isEmpty()) {
-            return refuse(
+            return reject(
                     result,
                     Errors.INVALID_REQUEST,
                     "the request is for broker " + broker + ", but this is broker " + nodeId);
@@ -146,7 +146,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
             boolean isClusterWide =
                     effective.brokerValue(key.name()).candidates().stream()
                             .anyMatch(each -> each.source() == ConfigSource.DYNAMIC_ALL_BROKERS);
-            if (isAsked(resource, key) && (isThisNode || isClusterWide)) {
+            if (isRequested(resource, key) && (isThisNode || isClusterWide)) {
 
                 result.configs().add(brokerEntry(request, effective, key, isThisNode));
             }
@@ -172,12 +172,12 @@ public final class DescribeConfigsHandler implements ApiHandler {
         return entry(request, key, candidates, ConfigValue.Candidate::value);
     }
 
-    private static boolean isAsked(DescribeConfigsResource resource, ConfigKey key) {
+    private static boolean isRequested(DescribeConfigsResource resource, ConfigKey key) {
         @Nullable Collection<String> names = resource.configurationKeys();
         return names == null || names.isEmpty() || names.contains(key.name());
     }
 
-    private static DescribeConfigsResult refuse(
+    private static DescribeConfigsResult reject(
             DescribeConfigsResult result, Errors error, String message) {
         return result.setErrorCode(error.code()).setErrorMessage(message);
     }

@@ -39,10 +39,10 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(DescribeTopicPartitionsRequestData.class);
-        exchange.respond(answer(request, images.get(), exchange.access()));
+        exchange.respond(buildResponse(request, images.get(), exchange.access()));
     }
 
-    private static DescribeTopicPartitionsResponseData answer(
+    private static DescribeTopicPartitionsResponseData buildResponse(
             DescribeTopicPartitionsRequestData request, MetadataImage image, Access access) {
         var response = new DescribeTopicPartitionsResponseData();
         String firstTopic = request.cursor() == null ? "" : request.cursor().topicName();
@@ -93,7 +93,7 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
         var described =
                 new DescribeTopicPartitionsResponseTopic()
                         .setName(topic.name())
-                        .setTopicId(Ids.wire(topic.id()))
+                        .setTopicId(WireIds.wire(topic.id()))
                         .setIsInternal(topic.internal())
                         .setTopicAuthorizedOperations(
                                 AuthorizedOperations.ofTopic(access, topic.name()));

@@ -1,7 +1,7 @@
 package io.taffrail.protocol.api;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class FindCoordinatorHandler implements ApiHandler {
 
     private static final ApiRange RANGE = ApiRange.of(ApiKeys.FIND_COORDINATOR, 0, 6);
-    private static final int SEVERAL_FROM = 4;
-    private static final int MESSAGES_FROM = 1;
-    private static final int FLEXIBLE_FROM = 3;
+    private static final int FIRST_BATCHED_VERSION = 4;
+    private static final int FIRST_VERSION_WITH_MESSAGE = 1;
+    private static final int FIRST_FLEXIBLE_VERSION = 3;
 
     private final Supplier<MetadataImage> images;
     private final TopicCreation creation;
@@ -52,18 +52,18 @@ public final class FindCoordinatorHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(FindCoordinatorRequestData.class);
         String topic = topicOf(request.keyType());
-        Runnable answer =
+        Runnable response =
                 () ->
                         exchange.respond(
-                                answer(
+                                buildResponse(
                                         exchange.version(),
                                         request,
                                         images.get(),
                                         exchange.listener()));
         if (topic == null || images.get().topic(topic) != null) {
-            answer.run();
+            response.run();
         } else {
-            createTopic(topic).whenComplete((done, failure) -> answer.run());
+            createTopic(topic).whenComplete((done, failure) -> response.run());
         }
     }
 
@@ -71,8 +71,8 @@ public final class FindCoordinatorHandler implements ApiHandler {
     private @Nullable String topicOf(byte kind) {
         short level = images.get().featureLevel(RulesLevels.FEATURE);
         return switch (kind) {
-            case CoordinatorShards.GROUP -> CoordinatedTopics.CONSUMER_OFFSETS;
-            case CoordinatorShards.TRANSACTION ->
+            case CoordinatorPartitioner.GROUP -> CoordinatedTopics.CONSUMER_OFFSETS;
+            case CoordinatorPartitioner.TRANSACTION ->
                     level < RulesLevels.TRANSACTIONS ? null : CoordinatedTopics.TRANSACTION_STATE;
             default -> null;
         };
@@ -82,26 +82,26 @@ public final class FindCoordinatorHandler implements ApiHandler {
      * Concurrent requests share one creation, because all clients of a new cluster arrive at once.
      */
     private CompletableFuture<Void> createTopic(String topic) {
-        var mine = new CompletableFuture<Void>();
-        CompletableFuture<Void> others = creating.putIfAbsent(topic, mine);
-        if (others != null) {
-            return others;
+        var created = new CompletableFuture<Void>();
+        CompletableFuture<Void> inProgress = creating.putIfAbsent(topic, created);
+        if (inProgress != null) {
+            return inProgress;
         }
         creation.create(List.of(topic))
                 .whenComplete((done, failure) -> {
                     creating.remove(topic);
-                    mine.complete(null);
+                    created.complete(null);
                 });
-        return mine;
+        return created;
     }
 
-    static FindCoordinatorResponseData answer(
+    static FindCoordinatorResponseData buildResponse(
             short version,
             FindCoordinatorRequestData request,
             MetadataImage image,
             String listener) {
         var response = new FindCoordinatorResponseData();
-        if (version < SEVERAL_FROM) {
+        if (version < FIRST_BATCHED_VERSION) {
             Coordinator only =
                     coordinator(version, image, request.keyType(), request.key(), listener);
             return response.setErrorCode(only.errorCode())
@@ -119,16 +119,16 @@ public final class FindCoordinatorHandler implements ApiHandler {
 
     private static Coordinator coordinator(
             short version, MetadataImage image, byte kind, String key, String listener) {
-        var answer = new Coordinator().setKey(key);
+        var response = new Coordinator().setKey(key);
         return switch (CoordinatorLookup.of(image, kind, key, listener)) {
             case CoordinatorLookup.Found found ->
-                    answer.setErrorMessage(successOf(version))
+                    response.setErrorMessage(successMessage(version))
                             .setNodeId(found.nodeId())
-                            .setHost(found.at().host())
-                            .setPort(found.at().port());
-            case CoordinatorLookup.NotFound not ->
-                    answer.setErrorCode(codeOf(version, kind, not.why()))
-                            .setErrorMessage(not.why().message())
+                            .setHost(found.endpoint().host())
+                            .setPort(found.endpoint().port());
+            case CoordinatorLookup.NotFound notFound ->
+                    response.setErrorCode(codeOf(version, kind, notFound.rejection()))
+                            .setErrorMessage(notFound.rejection().message())
                             .setNodeId(-1)
                             .setHost("")
                             .setPort(-1);
@@ -136,17 +136,21 @@ public final class FindCoordinatorHandler implements ApiHandler {
     }
 
     /** The same message as Kafka's, for clients that print it. */
-    private static String successOf(short version) {
-        return version >= MESSAGES_FROM && version < SEVERAL_FROM ? Errors.NONE.message() : "";
+    private static String successMessage(short version) {
+        return version >= FIRST_VERSION_WITH_MESSAGE && version < FIRST_BATCHED_VERSION
+                ? Errors.NONE.message()
+                : "";
     }
 
     /**
      * librdkafka retries the lookup of a transaction coordinator on every error except an
      * authorization failure. It uses the non-flexible versions, and shows the error message.
      */
-    private static short codeOf(short version, byte kind, Rejected why) {
-        boolean isForGood = why.reason() == ErrorCode.UNSUPPORTED_VERSION;
-        return isForGood && kind == CoordinatorShards.TRANSACTION && version < FLEXIBLE_FROM
+    private static short codeOf(short version, byte kind, Rejection why) {
+        boolean isPermanent = why.reason() == ErrorCode.UNSUPPORTED_VERSION;
+        return isPermanent
+                        && kind == CoordinatorPartitioner.TRANSACTION
+                        && version < FIRST_FLEXIBLE_VERSION
                 ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()
                 : ErrorTable.code(why.reason());
     }

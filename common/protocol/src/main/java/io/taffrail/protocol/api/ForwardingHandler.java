@@ -1,6 +1,6 @@
 package io.taffrail.protocol.api;
 
-import io.taffrail.protocol.errors.Refusal;
+import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -22,9 +22,9 @@ public final class ForwardingHandler implements ApiHandler {
      * The maximum wait for a change to reach this node's metadata. If the controller fails just
      * then, the response is sent anyway.
      */
-    private static final long KNOWN_MS_MAX = 1_000;
+    private static final long REFRESH_TIMEOUT_MS = 1_000;
 
-    private static final Set<ApiKeys> THAT_CHANGE_NOTHING =
+    private static final Set<ApiKeys> READ_ONLY_APIS =
             EnumSet.of(ApiKeys.LIST_PARTITION_REASSIGNMENTS, ApiKeys.DESCRIBE_QUORUM);
 
     private final ApiRange range;
@@ -77,9 +77,9 @@ public final class ForwardingHandler implements ApiHandler {
                         ApiMessage.class)
                 .whenComplete((response, failure) -> {
                     if (failure == null) {
-                        whenKnownHere(() -> exchange.respond(response));
+                        afterMetadataRefresh(() -> exchange.respond(response));
                     } else {
-                        exchange.executor().execute(() -> answerUnreachable(exchange));
+                        exchange.executor().execute(() -> respondUnreachable(exchange));
                     }
                 });
     }
@@ -87,30 +87,30 @@ public final class ForwardingHandler implements ApiHandler {
     /**
      * Responds once this node has the change, because the client's next request may depend on it.
      */
-    private void whenKnownHere(Runnable answer) {
-        if (THAT_CHANGE_NOTHING.contains(ApiKeys.forId(range.key()))) {
-            answer.run();
+    private void afterMetadataRefresh(Runnable response) {
+        if (READ_ONLY_APIS.contains(ApiKeys.forId(range.key()))) {
+            response.run();
         } else {
             link.refresh()
-                    .completeOnTimeout(false, KNOWN_MS_MAX, TimeUnit.MILLISECONDS)
-                    .thenRun(answer);
+                    .completeOnTimeout(false, REFRESH_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .thenRun(response);
         }
     }
 
-    private void answerUnreachable(Exchange exchange) {
+    private void respondUnreachable(Exchange exchange) {
         if (!exchange.isConnected()) {
             return;
         }
-        var refusal =
-                Refusal.of(
+        var rejection =
+                KafkaErrorResponse.of(
                         ApiKeys.forId(range.key()),
                         exchange.version(),
                         exchange.request(ApiMessage.class),
                         Errors.NOT_CONTROLLER);
-        if (refusal == null) {
-            exchange.refuse("the controller cannot be reached");
+        if (rejection == null) {
+            exchange.closeConnection("the controller cannot be reached");
         } else {
-            exchange.respond(refusal);
+            exchange.respond(rejection);
         }
     }
 }

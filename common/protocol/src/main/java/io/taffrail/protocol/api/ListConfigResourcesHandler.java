@@ -43,9 +43,9 @@ public final class ListConfigResourcesHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(ListConfigResourcesRequestData.class);
         var response = new ListConfigResourcesResponseData();
-        boolean isOfMetricsAlone = exchange.version() == 0;
+        boolean isMetricsOnly = exchange.version() == 0;
         List<Byte> types =
-                isOfMetricsAlone
+                isMetricsOnly
                         ? List.of(CLIENT_METRICS)
                         : request.resourceTypes().isEmpty() ? ALL : request.resourceTypes();
         MetadataImage image = images.get();

@@ -21,8 +21,9 @@ public final class Listeners {
     /**
      * All live brokers, and the gateways that have their own Kafka listener. A process that is both
      * is listed once. As in Kafka, a node without a listener of that name is omitted (KIP-103).
+     *
      * @param listener the listener that the client connected to; the addresses of another listener
-     * may be unreachable from the client
+     *     may be unreachable from the client
      */
     public static List<Reachable> reachable(MetadataImage image, String listener) {
         var found = new ArrayList<Reachable>();
@@ -46,7 +47,8 @@ public final class Listeners {
      * The node as it is advertised to clients, or null if they cannot reach it. Of several nodes in
      * one process, clients know only one, and could not find the others.
      */
-    public static @Nullable Reachable shown(MetadataImage image, NodeImage node, String listener) {
+    public static @Nullable Reachable advertised(
+            MetadataImage image, NodeImage node, String listener) {
         Endpoint endpoint = endpoint(node, listener);
         for (Reachable each : reachable(image, listener)) {
             if (each.endpoint().equals(endpoint)) {

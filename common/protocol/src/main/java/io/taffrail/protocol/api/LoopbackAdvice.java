@@ -19,31 +19,31 @@ final class LoopbackAdvice {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoopbackAdvice.class);
 
-    private final Set<String> said = ConcurrentHashMap.newKeySet();
+    private final Set<String> loggedListeners = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param told the addresses advertised to the client at {@code peer}, all of one listener
+     * @param advertised the addresses advertised to the client at {@code peer}, all of one listener
      */
-    void onTold(InetAddress peer, List<Listeners.Reachable> told) {
-        for (Listeners.Reachable each : told) {
+    void onAdvertised(InetAddress peer, List<Listeners.Reachable> advertised) {
+        for (Listeners.Reachable each : advertised) {
             String advice = advice(peer, each.endpoint());
-            if (advice != null && said.add(each.endpoint().listener())) {
+            if (advice != null && loggedListeners.add(each.endpoint().listener())) {
                 LOG.info(advice);
             }
         }
     }
 
     /** The message to log, or null if the client can use the address. */
-    static @Nullable String advice(InetAddress peer, Endpoint told) {
-        String host = told.host();
-        boolean leadsBack =
+    static @Nullable String advice(InetAddress peer, Endpoint advertised) {
+        String host = advertised.host();
+        boolean isLoopback =
                 host.equalsIgnoreCase("localhost") || host.startsWith("127.") || host.equals("::1");
-        if (!leadsBack || peer.isLoopbackAddress()) {
+        if (!isLoopback || peer.isLoopbackAddress()) {
             return null;
         }
         return ("a client at %s was given the advertised address %s:%d, which points to the client's own"
                         + " machine: unless that port is forwarded, set the advertised host of listener %s to a name"
                         + " that clients can reach")
-                .formatted(peer.getHostAddress(), host, told.port(), told.listener());
+                .formatted(peer.getHostAddress(), host, advertised.port(), advertised.listener());
     }
 }

@@ -61,29 +61,30 @@ public final class MetadataHandler implements ApiHandler {
         var request = exchange.request(MetadataRequestData.class);
         MetadataImage image = images.get();
         Set<String> missing = creatable(exchange.version(), request, image);
-        Set<String> barred = barred(missing, exchange.access());
-        missing.removeAll(barred);
+        Set<String> unauthorized = unauthorized(missing, exchange.access());
+        missing.removeAll(unauthorized);
         if (missing.isEmpty()) {
-            exchange.respond(answer(exchange, request, image, barred));
+            exchange.respond(buildResponse(exchange, request, image, unauthorized));
         } else {
             creation.create(missing, exchange.requester())
                     .whenComplete((done, failure) ->
-                            exchange.respond(answer(exchange, request, images.get(), barred)));
+                            exchange.respond(
+                                    buildResponse(exchange, request, images.get(), unauthorized)));
         }
     }
 
     /** The missing topics that the caller may not create. Automatic creation requires CREATE. */
-    private static Set<String> barred(Set<String> missing, Access access) {
-        Set<String> barred = new LinkedHashSet<>();
+    private static Set<String> unauthorized(Set<String> missing, Access access) {
+        Set<String> unauthorized = new LinkedHashSet<>();
         for (String topic : missing) {
             boolean isAllowed =
                     access.allowsOnCluster(Operation.CREATE)
                             || access.allows(Operation.CREATE, ResourceKind.TOPIC, topic);
             if (!isAllowed) {
-                barred.add(topic);
+                unauthorized.add(topic);
             }
         }
-        return barred;
+        return unauthorized;
     }
 
     private Set<String> creatable(short version, MetadataRequestData request, MetadataImage image) {
@@ -93,7 +94,7 @@ public final class MetadataHandler implements ApiHandler {
         if (mayCreate && request.topics() != null) {
             for (MetadataRequestTopic topic : request.topics()) {
                 boolean isMissing = topic.name() != null && image.topic(topic.name()) == null;
-                if (isMissing && TopicNames.objection(topic.name()).isEmpty()) {
+                if (isMissing && TopicNames.violation(topic.name()).isEmpty()) {
                     names.add(topic.name());
                 }
             }
@@ -105,14 +106,14 @@ public final class MetadataHandler implements ApiHandler {
         return isEnabled ? names : new LinkedHashSet<>();
     }
 
-    private MetadataResponseData answer(
+    private MetadataResponseData buildResponse(
             Exchange exchange,
             MetadataRequestData request,
             MetadataImage image,
-            Set<String> barred) {
+            Set<String> unauthorized) {
         short version = exchange.version();
         List<Listeners.Reachable> reachable = Listeners.reachable(image, exchange.listener());
-        advice.onTold(exchange.peer().getAddress(), reachable);
+        advice.onAdvertised(exchange.peer().getAddress(), reachable);
         var response =
                 new MetadataResponseData()
                         .setClusterId(image.clusterId())
@@ -137,15 +138,15 @@ public final class MetadataHandler implements ApiHandler {
                 response.topics().add(describe(topic, image));
             }
         }
-        for (String topic : barred) {
+        for (String topic : unauthorized) {
             response.topics().find(topic).setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         }
-        tellOperations(request, response, exchange.access());
+        addAuthorizedOperations(request, response, exchange.access());
         return response;
     }
 
     /** Only the versions that can request the operations have a response field for them. */
-    private static void tellOperations(
+    private static void addAuthorizedOperations(
             MetadataRequestData request, MetadataResponseData response, Access access) {
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(access));
@@ -159,21 +160,24 @@ public final class MetadataHandler implements ApiHandler {
         }
     }
 
-    private static MetadataResponseTopic describe(MetadataRequestTopic asked, MetadataImage image) {
-        boolean byId = !asked.topicId().equals(Uuid.ZERO_UUID);
+    private static MetadataResponseTopic describe(
+            MetadataRequestTopic requested, MetadataImage image) {
+        boolean byId = !requested.topicId().equals(Uuid.ZERO_UUID);
         TopicImage topic =
-                byId ? image.topic(Ids.java(asked.topicId())) : image.topic(asked.name());
+                byId
+                        ? image.topic(WireIds.java(requested.topicId()))
+                        : image.topic(requested.name());
         if (topic != null) {
             return describe(topic, image);
         }
-        var missing = new MetadataResponseTopic().setTopicId(asked.topicId());
+        var missing = new MetadataResponseTopic().setTopicId(requested.topicId());
         if (byId) {
             return missing.setName(null).setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
         }
-        boolean isNameless = TopicNames.objection(asked.name()).isPresent();
-        return missing.setName(asked.name())
+        boolean isInvalidName = TopicNames.violation(requested.name()).isPresent();
+        return missing.setName(requested.name())
                 .setErrorCode(
-                        isNameless
+                        isInvalidName
                                 ? Errors.INVALID_TOPIC_EXCEPTION.code()
                                 : Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
     }
@@ -182,7 +186,7 @@ public final class MetadataHandler implements ApiHandler {
         var described =
                 new MetadataResponseTopic()
                         .setName(topic.name())
-                        .setTopicId(Ids.wire(topic.id()))
+                        .setTopicId(WireIds.wire(topic.id()))
                         .setIsInternal(topic.internal());
         for (PartitionImage partition : topic.partitions()) {
             Errors error = partition.hasLeader() ? Errors.NONE : Errors.LEADER_NOT_AVAILABLE;

@@ -1,6 +1,6 @@
 package io.taffrail.protocol.api;
 
-import io.taffrail.protocol.errors.Refusal;
+import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -62,12 +62,13 @@ public final class NotCoordinatorHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        exchange.respond(refusal(api, exchange.version(), exchange.request(ApiMessage.class)));
+        exchange.respond(
+                errorResponse(api, exchange.version(), exchange.request(ApiMessage.class)));
     }
 
     /** Kafka's request classes put the error in the right fields for each API. */
-    static ApiMessage refusal(ApiKeys api, short version, ApiMessage request) {
+    static ApiMessage errorResponse(ApiKeys api, short version, ApiMessage request) {
         return Objects.requireNonNull(
-                Refusal.of(api, version, request, Errors.NOT_COORDINATOR), "a response");
+                KafkaErrorResponse.of(api, version, request, Errors.NOT_COORDINATOR), "a response");
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.protocol.api;
 
-import io.taffrail.protocol.errors.Refusal;
+import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -49,18 +49,19 @@ public final class NotLeaderHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        ApiMessage refusal = refusal(api, exchange.version(), exchange.request(ApiMessage.class));
-        if (refusal == null) {
+        ApiMessage rejection =
+                errorResponse(api, exchange.version(), exchange.request(ApiMessage.class));
+        if (rejection == null) {
             // With acks=0 the client reads no response, but notices a closed connection.
-            exchange.refuse(
+            exchange.closeConnection(
                     "records with acks=0 were sent to a node that is not the leader of any partition");
         } else {
-            exchange.respond(refusal);
+            exchange.respond(rejection);
         }
     }
 
     /** The API's error response; null if the request expects no response. */
-    static @Nullable ApiMessage refusal(ApiKeys api, short version, ApiMessage request) {
-        return Refusal.of(api, version, request, Errors.NOT_LEADER_OR_FOLLOWER);
+    static @Nullable ApiMessage errorResponse(ApiKeys api, short version, ApiMessage request) {
+        return KafkaErrorResponse.of(api, version, request, Errors.NOT_LEADER_OR_FOLLOWER);
     }
 }

@@ -19,7 +19,7 @@ public final class TopicCreation {
 
     private static final int DEFAULTED = -1;
     private static final int TIMEOUT_MS = 2_000;
-    private static final Requester OF_THE_NODE =
+    private static final Requester THIS_NODE =
             new Requester(new Caller(Principal.node(""), ""), "");
 
     private final ControllerLink link;
@@ -30,7 +30,7 @@ public final class TopicCreation {
 
     /** Completes when all topics exist and have leaders, when creation fails, or on timeout. */
     public CompletableFuture<Void> create(Collection<String> names) {
-        return create(names, OF_THE_NODE);
+        return create(names, THIS_NODE);
     }
 
     /**

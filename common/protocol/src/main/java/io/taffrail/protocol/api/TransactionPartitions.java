@@ -1,7 +1,7 @@
 package io.taffrail.protocol.api;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -57,8 +57,9 @@ public final class TransactionPartitions {
 
     /**
      * A partition and the transaction that writes to it.
+     *
      * @param mayAdd whether to add the partition to the transaction if necessary; clients of
-     * transaction version 2 leave that to the broker
+     *     transaction version 2 leave that to the broker
      */
     public record Claim(
             String transactionalId,
@@ -73,14 +74,14 @@ public final class TransactionPartitions {
      * reason. Never fails. The caller retries CONCURRENT_TRANSACTIONS, NOT_COORDINATOR and other
      * transient errors.
      */
-    public CompletableFuture<Optional<Rejected>> confirm(Claim claim) {
-        return verify(claim).thenApply(Verification::objection);
+    public CompletableFuture<Optional<Rejection>> confirm(Claim claim) {
+        return verify(claim).thenApply(Verification::rejection);
     }
 
     /**
      * @param startMs the start time of the open transaction, or {@link EndedOffsets#UNKNOWN_START}
      */
-    public record Verification(Optional<Rejected> objection, long startMs) {}
+    public record Verification(Optional<Rejection> rejection, long startMs) {}
 
     public static void setStart(AddPartitionsToTxnResult result, long startMs) {
         result.unknownTaggedFields()
@@ -101,12 +102,14 @@ public final class TransactionPartitions {
     /** Like {@link #confirm}, but also identifies the transaction. */
     public CompletableFuture<Verification> verify(Claim claim) {
         MetadataImage now = image.get();
-        PartitionImage shard = CoordinatorShards.shardOfTransaction(claim.transactionalId(), now);
-        NodeImage gateway = shard == null ? null : now.node(shard.coordinator());
+        PartitionImage coordinatorPartition =
+                CoordinatorPartitioner.partitionOfTransaction(claim.transactionalId(), now);
+        NodeImage gateway =
+                coordinatorPartition == null ? null : now.node(coordinatorPartition.coordinator());
         Endpoint endpoint = gateway == null ? null : Listeners.kafkaEndpoint(gateway);
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
-                    refused(
+                    rejected(
                             ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "no coordinator is available for transactional id %s"
                                     .formatted(claim.transactionalId())));
@@ -122,7 +125,7 @@ public final class TransactionPartitions {
                 .handle((response, failure) ->
                         failure == null
                                 ? outcome(claim, response)
-                                : refused(
+                                : rejected(
                                         ErrorCode.NETWORK_EXCEPTION,
                                         "the coordinator of transactional id %s did not respond: %s"
                                                 .formatted(
@@ -164,7 +167,7 @@ public final class TransactionPartitions {
                 ? new Verification(
                         Optional.empty(),
                         startOf(response.resultsByTransaction().find(claim.transactionalId())))
-                : refused(
+                : rejected(
                         reason,
                         "the coordinator of transactional id %s returned an error for %s-%d: %s"
                                 .formatted(
@@ -174,8 +177,8 @@ public final class TransactionPartitions {
                                         Errors.forCode(code).message()));
     }
 
-    private static Verification refused(ErrorCode reason, String message) {
+    private static Verification rejected(ErrorCode reason, String message) {
         return new Verification(
-                Optional.of(new Rejected(reason, message)), EndedOffsets.UNKNOWN_START);
+                Optional.of(new Rejection(reason, message)), EndedOffsets.UNKNOWN_START);
     }
 }

@@ -2,11 +2,12 @@ package io.taffrail.protocol.client;
 
 /**
  * Limits for connections to other nodes.
+ *
  * @param clientId the client id that the peer sees in its logs
  * @param ioThreads the number of event loops for all connections
  * @param connectTimeoutMs the timeout of a connection attempt
  * @param requestTimeoutMs the timeout of a request; it also closes the connection, because
- * responses arrive in order
+ *     responses arrive in order
  * @param responseBytesMax the maximum size of a response
  * @param inFlightMax the maximum number of requests in flight per connection; additional ones fail
  */

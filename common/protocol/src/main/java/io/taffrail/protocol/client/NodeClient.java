@@ -14,8 +14,8 @@ import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.security.PeerSecurity;
 import io.taffrail.protocol.wire.Encryption;
 import io.taffrail.protocol.wire.FrameReader;
+import io.taffrail.protocol.wire.NettyTransport;
 import io.taffrail.protocol.wire.Requester;
-import io.taffrail.protocol.wire.Transport;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -71,7 +71,7 @@ public final class NodeClient implements AutoCloseable {
      * @param clientId supplies the client id of each request; called on event loops
      * @param security applies TLS and node authentication, if they are configured
      * @param isController whether an address is that of a controller rather than a broker or
-     * gateway
+     *     gateway
      */
     public NodeClient(
             ClientConfig config,
@@ -95,7 +95,7 @@ public final class NodeClient implements AutoCloseable {
         this.config = config;
         this.clientId = clientId;
         this.security = security;
-        this.group = Transport.group(config.ioThreads(), config.clientId() + "-io");
+        this.group = NettyTransport.group(config.ioThreads(), config.clientId() + "-io");
     }
 
     /** Sends on the first lane, with the configured timeout. */
@@ -107,9 +107,9 @@ public final class NodeClient implements AutoCloseable {
     /**
      * @param lane requests on one lane share a connection and get their responses in order
      * @param timeoutMs counted from when the request is written; the same timeout applies before
-     * that, while the API versions are being negotiated
+     *     that, while the API versions are being negotiated
      * @return fails with {@link NodeUnavailable} if no response arrives; a response with error
-     * codes counts as a success
+     *     codes counts as a success
      */
     public <T extends ApiMessage> CompletableFuture<T> send(
             NodeAddress address,
@@ -133,6 +133,7 @@ public final class NodeClient implements AutoCloseable {
 
     /**
      * Sends on behalf of a user, in an envelope if the node supports it (KIP-590).
+     *
      * @param version the exact version, or {@link #HIGHEST_COMMON}
      */
     public <T extends ApiMessage> CompletableFuture<T> sendFor(
@@ -161,25 +162,26 @@ public final class NodeClient implements AutoCloseable {
             @Nullable Requester requester,
             long timeoutMs,
             Class<T> responseType) {
-        var answer = new CompletableFuture<ApiMessage>();
+        var response = new CompletableFuture<ApiMessage>();
         if (isClosed) {
-            answer.completeExceptionally(closed(address));
-            return answer.thenApply(responseType::cast);
+            response.completeExceptionally(closed(address));
+            return response.thenApply(responseType::cast);
         }
         // Requests are queued on the connection immediately, so that they keep their order while it
         // is being opened.
         connections
                 .computeIfAbsent(new Lane(address, lane), this::open)
-                .send(request, version, requester, timeoutMs, answer);
-        return answer.thenApply(responseType::cast);
+                .send(request, version, requester, timeoutMs, response);
+        return response.thenApply(responseType::cast);
     }
 
     /**
      * Sends a request that has no response: Produce with acks=0.
+     *
      * @param timeoutMs how long the node may leave the request unread
      * @return completes once the request is written, whether or not the node processes it
      */
-    public CompletableFuture<Void> sendUnanswered(
+    public CompletableFuture<Void> sendOneWay(
             NodeAddress address, int lane, ApiMessage request, long timeoutMs) {
         if (isClosed) {
             return CompletableFuture.failedFuture(closed(address));
@@ -187,7 +189,7 @@ public final class NodeClient implements AutoCloseable {
         var written = new CompletableFuture<ApiMessage>();
         connections
                 .computeIfAbsent(new Lane(address, lane), this::open)
-                .sendUnanswered(request, timeoutMs, written);
+                .sendOneWay(request, timeoutMs, written);
         return written.thenAccept(sent -> {});
     }
 
@@ -202,50 +204,50 @@ public final class NodeClient implements AutoCloseable {
 
     private NodeConnection open(Lane lane) {
         EventLoop loop = group.next();
-        PeerSecurity asked = security.apply(lane.address());
+        PeerSecurity peerSecurity = security.apply(lane.address());
         var connection =
                 new NodeConnection(
                         lane.address(),
                         config,
                         clientId,
-                        asked,
+                        peerSecurity,
                         loop,
                         closed -> connections.remove(lane, closed));
         connect(
                 lane.address(),
                 connection,
                 loop,
-                asked,
-                asked.encrypting(lane.address().host(), lane.address().port()));
+                peerSecurity,
+                peerSecurity.newSslHandler(lane.address().host(), lane.address().port()));
         return connection;
     }
 
     /**
-     * @param encrypting null for plaintext
+     * @param sslHandler null for plaintext
      */
     private void connect(
             NodeAddress address,
             NodeConnection connection,
             EventLoop loop,
-            PeerSecurity asked,
-            @Nullable SslHandler encrypting) {
+            PeerSecurity peerSecurity,
+            @Nullable SslHandler sslHandler) {
         var initializer =
                 new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
                         sockets.add(channel);
-                        if (encrypting == null) {
+                        if (sslHandler == null) {
                             begin(channel, connection);
                             return;
                         }
-                        channel.pipeline().addLast(Encryption.handlers(encrypting));
-                        encrypting
+                        channel.pipeline().addLast(Encryption.handlers(sslHandler));
+                        sslHandler
                                 .handshakeFuture()
                                 .addListener(done -> {
                                     if (done.isSuccess()) {
                                         begin(channel, connection);
-                                    } else if (asked.isTransition()) {
-                                        connect(address, connection, loop, asked, null);
+                                    } else if (peerSecurity.isTransition()) {
+                                        connect(address, connection, loop, peerSecurity, null);
                                     } else {
                                         connection.closeBecause(
                                                 "failed the TLS handshake: " + done.cause(),
@@ -256,7 +258,7 @@ public final class NodeClient implements AutoCloseable {
                 };
         new Bootstrap()
                 .group(loop)
-                .channel(Transport.channel())
+                .channel(NettyTransport.channel())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, config.connectTimeoutMs())
                 .handler(initializer)

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeConnection extends ChannelInboundHandlerAdapter {
 
-    private static final short ASKING_VERSION = 3;
+    private static final short API_VERSIONS_VERSION = 3;
 
     private final NodeAddress address;
     private final ClientConfig config;
@@ -51,13 +51,13 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
     private final EventLoop loop;
     private final Consumer<NodeConnection> onClose;
 
-    private final Deque<Waiting> inFlight = new ArrayDeque<>();
-    private final Deque<Waiting> beforeVersions = new ArrayDeque<>();
+    private final Deque<PendingNodeRequest> inFlight = new ArrayDeque<>();
+    private final Deque<PendingNodeRequest> beforeVersions = new ArrayDeque<>();
     private @Nullable Channel channel;
     private @Nullable Map<Short, Short> highestVersions;
     private int nextCorrelationId;
     private boolean closed;
-    private String whyClosed = "is disconnected";
+    private String closeReason = "is disconnected";
 
     NodeConnection(
             NodeAddress address,
@@ -97,18 +97,19 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
                 new ApiVersionsRequestData()
                         .setClientSoftwareName(ApiCatalog.SOFTWARE_NAME)
                         .setClientSoftwareVersion(Release.VERSION);
-        ask(request, ASKING_VERSION)
-                .thenAccept(answer -> onVersions((ApiVersionsResponseData) answer));
+        sendImmediately(request, API_VERSIONS_VERSION)
+                .thenAccept(response -> onVersions((ApiVersionsResponseData) response));
     }
 
     /** Sends a request ahead of all queued ones. Runs on the event loop. */
-    private CompletableFuture<ApiMessage> ask(ApiMessage request, int version) {
-        var answer = new CompletableFuture<ApiMessage>();
+    private CompletableFuture<ApiMessage> sendImmediately(ApiMessage request, int version) {
+        var response = new CompletableFuture<ApiMessage>();
         var api = ApiCatalog.get(request.apiKey());
         transmit(
-                new Waiting(api, request, answer, version, null, config.requestTimeoutMs(), true),
+                new PendingNodeRequest(
+                        api, request, response, version, null, config.requestTimeoutMs(), true),
                 (short) version);
-        return answer;
+        return response;
     }
 
     private void onVersions(ApiVersionsResponseData response) {
@@ -116,35 +117,40 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         for (var api : response.apiKeys()) {
             versions.put(api.apiKey(), api.maxVersion());
         }
-        SaslClient proof;
+        SaslClient saslClient;
         try {
-            proof = security.signIn(config.clientId());
+            saslClient = security.saslClient(config.clientId());
         } catch (SaslException e) {
             fail("failed the authentication handshake", e);
             return;
         }
-        if (proof == null) {
+        if (saslClient == null) {
             open(versions);
         } else if (versions.containsKey(ApiKeys.SASL_HANDSHAKE.id)) {
-            new NodeSignIn(proof, this::ask, loop)
+            new NodeAuthentication(saslClient, this::sendImmediately, loop)
                     .begin()
                     .whenCompleteAsync(
-                            (isKnown, failure) -> onSignedIn(versions, isKnown, failure), loop);
+                            (isAuthenticated, failure) ->
+                                    onAuthenticated(versions, isAuthenticated, failure),
+                            loop);
         } else {
-            onSignedIn(versions, false, null);
+            onAuthenticated(versions, false, null);
         }
     }
 
-    private void onSignedIn(
-            Map<Short, Short> versions, @Nullable Boolean isKnown, @Nullable Throwable failure) {
+    private void onAuthenticated(
+            Map<Short, Short> versions,
+            @Nullable Boolean isAuthenticated,
+            @Nullable Throwable failure) {
         Throwable cause =
                 failure == null || failure.getCause() == null ? failure : failure.getCause();
         // During a security transition the secrets may differ, and the peer accepts this node
         // unauthenticated.
-        boolean isUnsigned = cause instanceof SaslException && security.isTransition();
-        if (cause != null && !isUnsigned) {
+        boolean mayContinueUnauthenticated =
+                cause instanceof SaslException && security.isTransition();
+        if (cause != null && !mayContinueUnauthenticated) {
             fail("rejected this node's authentication: " + cause.getMessage(), cause);
-        } else if (Boolean.TRUE.equals(isKnown) || security.isTransition()) {
+        } else if (Boolean.TRUE.equals(isAuthenticated) || security.isTransition()) {
             open(versions);
         } else {
             fail(
@@ -163,6 +169,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
 
     /**
      * Any thread. The future fails with {@link NodeUnavailable} if no response arrives.
+     *
      * @param requester the user on whose behalf it is sent; null for this node
      */
     void send(
@@ -170,97 +177,100 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
             int wantedVersion,
             @Nullable Requester requester,
             long timeoutMs,
-            CompletableFuture<ApiMessage> answer) {
+            CompletableFuture<ApiMessage> response) {
         var api = ApiCatalog.get(request.apiKey());
-        enqueue(new Waiting(api, request, answer, wantedVersion, requester, timeoutMs, true));
+        enqueue(
+                new PendingNodeRequest(
+                        api, request, response, wantedVersion, requester, timeoutMs, true));
     }
 
     /**
      * Sends a request that has no response. Any thread. The future completes with the request
      * itself once its last byte is written.
      */
-    void sendUnanswered(ApiMessage request, long timeoutMs, CompletableFuture<ApiMessage> written) {
+    void sendOneWay(ApiMessage request, long timeoutMs, CompletableFuture<ApiMessage> written) {
         var api = ApiCatalog.get(request.apiKey());
         enqueue(
-                new Waiting(
+                new PendingNodeRequest(
                         api, request, written, NodeClient.HIGHEST_COMMON, null, timeoutMs, false));
     }
 
-    private void enqueue(Waiting waiting) {
+    private void enqueue(PendingNodeRequest pending) {
         if (loop.inEventLoop()) {
-            send(waiting);
+            send(pending);
         } else {
             try {
-                loop.execute(() -> send(waiting));
+                loop.execute(() -> send(pending));
             } catch (RejectedExecutionException stopped) {
-                waiting.answer.completeExceptionally(unavailable(NodeClient.CLOSED, stopped));
+                pending.result.completeExceptionally(unavailable(NodeClient.CLOSED, stopped));
             }
         }
     }
 
-    private void send(Waiting waiting) {
+    private void send(PendingNodeRequest pending) {
         if (closed) {
-            waiting.answer.completeExceptionally(unavailable(whyClosed, null));
+            pending.result.completeExceptionally(unavailable(closeReason, null));
         } else if (inFlight.size() + beforeVersions.size() >= config.inFlightMax()) {
-            waiting.answer.completeExceptionally(
+            pending.result.completeExceptionally(
                     unavailable("has " + config.inFlightMax() + " requests in flight", null));
         } else if (highestVersions == null) {
             // The kernel of a hung node still accepts connections.
-            waiting.timeout = timer(waiting);
-            beforeVersions.add(waiting);
+            pending.timeout = timer(pending);
+            beforeVersions.add(pending);
         } else {
-            Short highest = highestVersions.get(waiting.api.key());
-            if (highest == null || highest < waiting.wantedVersion) {
-                waiting.answer.completeExceptionally(
+            Short highest = highestVersions.get(pending.api.key());
+            if (highest == null || highest < pending.wantedVersion) {
+                pending.result.completeExceptionally(
                         new NodeUnavailable(
-                                "node " + address + " does not support " + waiting.api.name(),
+                                "node " + address + " does not support " + pending.api.name(),
                                 null,
                                 true));
             } else {
-                boolean isAnyVersion = waiting.wantedVersion == NodeClient.HIGHEST_COMMON;
+                boolean isAnyVersion = pending.wantedVersion == NodeClient.HIGHEST_COMMON;
                 int version =
                         isAnyVersion
-                                ? Math.min(highest, waiting.request.highestSupportedVersion())
-                                : waiting.wantedVersion;
-                Requester requester = waiting.requester;
+                                ? Math.min(highest, pending.request.highestSupportedVersion())
+                                : pending.wantedVersion;
+                Requester requester = pending.requester;
                 if (requester != null && highestVersions.containsKey(ApiKeys.ENVELOPE.id)) {
-                    Waiting named = waiting.inEnvelope(requester, (short) version, address);
+                    PendingNodeRequest named =
+                            pending.inEnvelope(requester, (short) version, address);
                     transmit(named, (short) named.wantedVersion);
                 } else {
-                    transmit(waiting, (short) version);
+                    transmit(pending, (short) version);
                 }
             }
         }
     }
 
-    private void transmit(Waiting waiting, short version) {
+    private void transmit(PendingNodeRequest pending, short version) {
         Channel open =
                 Objects.requireNonNull(
                         channel, "a request was sent before the connection was established");
-        waiting.version = version;
-        waiting.correlationId = nextCorrelationId++;
+        pending.version = version;
+        pending.correlationId = nextCorrelationId++;
         List<Object> parts;
         try {
             parts =
                     FrameWriter.request(
                             open.alloc(),
-                            waiting.api,
+                            pending.api,
                             version,
-                            waiting.correlationId,
+                            pending.correlationId,
                             clientId.get(),
-                            waiting.request);
+                            pending.request);
         } catch (RuntimeException failure) {
-            waiting.answer.completeExceptionally(failure);
+            pending.result.completeExceptionally(failure);
             return;
         }
-        waiting.stopTimer();
-        waiting.timeout = timer(waiting);
+        pending.stopTimer();
+        pending.timeout = timer(pending);
         ChannelPromise lastWritten = open.voidPromise();
-        if (waiting.isAnswered) {
-            inFlight.add(waiting);
+        if (pending.expectsResponse) {
+            inFlight.add(pending);
         } else {
             lastWritten = open.newPromise();
-            lastWritten.addListener(done -> onWritten(waiting, done.isSuccess(), done.cause()));
+            lastWritten.addListener(done -> onWritten(pending, done.isSuccess(), done.cause()));
         }
         int last = parts.size() - 1;
         for (int i = 0; i < last; i++) {
@@ -269,12 +279,13 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         open.writeAndFlush(parts.get(last), lastWritten);
     }
 
-    private void onWritten(Waiting waiting, boolean isSuccess, @Nullable Throwable cause) {
-        waiting.stopTimer();
+    private void onWritten(
+            PendingNodeRequest pending, boolean isSuccess, @Nullable Throwable cause) {
+        pending.stopTimer();
         if (isSuccess) {
-            waiting.answer.complete(waiting.request);
+            pending.result.complete(pending.request);
         } else {
-            waiting.answer.completeExceptionally(unavailable("did not accept the request", cause));
+            pending.result.completeExceptionally(unavailable("did not accept the request", cause));
         }
     }
 
@@ -285,44 +296,44 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         ByteBuffer bytes =
                 ByteBuffer.wrap(ByteBufUtil.getBytes(frame, 0, frame.readableBytes(), false));
         frame.release();
-        Waiting waiting = inFlight.poll();
-        if (waiting == null) {
+        PendingNodeRequest pending = inFlight.poll();
+        if (pending == null) {
             fail("responded to a request that was never sent", null);
             return;
         }
-        waiting.stopTimer();
+        pending.stopTimer();
         ApiMessage response;
         try {
             var accessor = new ByteBufferAccessor(bytes);
             var header =
                     new ResponseHeaderData(
-                            accessor, waiting.api.responseHeaderVersion(waiting.version));
-            if (header.correlationId() != waiting.correlationId) {
+                            accessor, pending.api.responseHeaderVersion(pending.version));
+            if (header.correlationId() != pending.correlationId) {
                 throw new IllegalStateException(
                         "received correlation id "
                                 + header.correlationId()
                                 + ", expected "
-                                + waiting.correlationId);
+                                + pending.correlationId);
             }
-            response = waiting.api.newResponse().get();
-            response.read(accessor, waiting.version);
+            response = pending.api.newResponse().get();
+            response.read(accessor, pending.version);
         } catch (RuntimeException failure) {
             var unreadable = unavailable("sent a malformed response", failure);
-            waiting.answer.completeExceptionally(unreadable);
+            pending.result.completeExceptionally(unreadable);
             fail("sent a malformed response", failure);
             return;
         }
-        waiting.answer.complete(response);
+        pending.result.complete(response);
     }
 
-    private ScheduledFuture<?> timer(Waiting waiting) {
-        return loop.schedule(() -> onTimeout(waiting), waiting.timeoutMs, TimeUnit.MILLISECONDS);
+    private ScheduledFuture<?> timer(PendingNodeRequest pending) {
+        return loop.schedule(() -> onTimeout(pending), pending.timeoutMs, TimeUnit.MILLISECONDS);
     }
 
-    private void onTimeout(Waiting waiting) {
-        if (!waiting.answer.isDone()) {
-            String missed = waiting.isAnswered ? "did not respond to " : "did not accept ";
-            fail(missed + waiting.api.name() + " within " + waiting.timeoutMs + " ms", null);
+    private void onTimeout(PendingNodeRequest pending) {
+        if (!pending.result.isDone()) {
+            String missed = pending.expectsResponse ? "did not respond to " : "did not accept ";
+            fail(missed + pending.api.name() + " within " + pending.timeoutMs + " ms", null);
         }
     }
 
@@ -345,12 +356,12 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
      * Closes the connection and fails all pending requests with the reason. Runs on the event loop.
      */
     private void fail(String reason, @Nullable Throwable cause) {
-        OwnProcess.endIfOutOfMemory(cause);
+        OwnProcess.exitIfOutOfMemory(cause);
         if (closed) {
             return;
         }
         closed = true;
-        whyClosed = reason;
+        closeReason = reason;
         onClose.accept(this);
         if (channel != null) {
             channel.close();
@@ -360,10 +371,10 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         failAll(beforeVersions, unavailable);
     }
 
-    private static void failAll(Deque<Waiting> all, NodeUnavailable unavailable) {
-        for (Waiting waiting = all.poll(); waiting != null; waiting = all.poll()) {
-            waiting.stopTimer();
-            waiting.answer.completeExceptionally(unavailable);
+    private static void failAll(Deque<PendingNodeRequest> all, NodeUnavailable unavailable) {
+        for (PendingNodeRequest pending = all.poll(); pending != null; pending = all.poll()) {
+            pending.stopTimer();
+            pending.result.completeExceptionally(unavailable);
         }
     }
 

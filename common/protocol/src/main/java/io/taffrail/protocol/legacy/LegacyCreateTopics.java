@@ -50,20 +50,20 @@ final class LegacyCreateTopics implements ApiHandler {
                 exchange.translated(
                         OLDEST,
                         exchange.request(CreateTopicsRequestData.class),
-                        answer -> {
-                            if (answer instanceof CreateTopicsResponseData response) {
+                        result -> {
+                            if (result instanceof CreateTopicsResponseData response) {
                                 exchange.respond(write(response, version));
                             }
                         }));
     }
 
-    private static LegacyAnswer write(CreateTopicsResponseData response, short version) {
-        return LegacyAnswer.of(
+    private static LegacyResponse write(CreateTopicsResponseData response, short version) {
+        return LegacyResponse.of(
                 ApiKeys.CREATE_TOPICS.id,
                 out -> {
                     out.writeInt(response.topics().size());
                     for (CreatableTopicResult topic : response.topics()) {
-                        LegacyAnswer.writeString(out, topic.name());
+                        LegacyResponse.writeString(out, topic.name());
                         out.writeShort(topic.errorCode());
                         if (version >= 1) {
                             writeMessage(out, topic.errorMessage());
@@ -77,7 +77,7 @@ final class LegacyCreateTopics implements ApiHandler {
         if (message == null) {
             out.writeShort(-1);
         } else {
-            LegacyAnswer.writeString(out, message);
+            LegacyResponse.writeString(out, message);
         }
     }
 

@@ -46,13 +46,14 @@ final class LegacyFetch implements ApiHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyFetch.class);
 
     private static final short OLDEST = 4;
-    private static final int ANSWER_BYTES_MAX = 8 << 20;
+    private static final int RESPONSE_BYTES_MAX = 8 << 20;
     private static final int SHARE_BYTES_MIN = 64 << 10;
-    private static final int MAX_BYTES_FROM = 3;
+    private static final int FIRST_VERSION_WITH_MAX_BYTES = 3;
 
     /** Each network thread may hold a batch three times: stored, decompressed and converted. */
     static final int BATCH_BYTES_MAX =
-            Math.clamp(NodeMemory.OF_PROCESS.heapBytes() / 24, ANSWER_BYTES_MAX, Integer.MAX_VALUE);
+            Math.clamp(
+                    NodeMemory.OF_PROCESS.heapBytes() / 24, RESPONSE_BYTES_MAX, Integer.MAX_VALUE);
 
     private final ApiHandler handler;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -74,109 +75,110 @@ final class LegacyFetch implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         if (exchange.version() < OLDEST) {
-            ask(exchange, exchange.request(FetchRequestData.class));
+            fetch(exchange, exchange.request(FetchRequestData.class));
         } else {
             handler.handle(exchange);
         }
     }
 
-    private void ask(Exchange exchange, FetchRequestData request) {
+    private void fetch(Exchange exchange, FetchRequestData request) {
         handler.handle(
                 exchange.translated(
                         OLDEST,
                         request,
-                        answer -> {
-                            var response = (FetchResponseData) answer;
+                        result -> {
+                            var response = (FetchResponseData) result;
                             if (response != null) {
-                                onAnswer(exchange, request, response);
+                                onResponse(exchange, request, response);
                             }
                         }));
     }
 
-    private void askAgain(Exchange exchange, FetchRequestData request) {
+    private void fetchAgain(Exchange exchange, FetchRequestData request) {
         if (exchange.isConnected()) {
-            exchange.attempt(() -> ask(exchange, request));
+            exchange.attempt(() -> fetch(exchange, request));
         }
     }
 
-    private void onAnswer(Exchange exchange, FetchRequestData request, FetchResponseData answer) {
+    private void onResponse(
+            Exchange exchange, FetchRequestData request, FetchResponseData response) {
         if (exchange.isShortOfMemory()) {
             // Conversion copies the records. The client fetches them again, and waits for memory
             // then.
-            answer.responses()
+            response.responses()
                     .forEach(topic ->
                             topic.partitions()
                                     .forEach(data -> data.setRecords(MemoryRecords.EMPTY)));
         }
-        var form = new Form(request, exchange.version());
-        form.convert(answer);
-        if (form.hasMoved && !form.hasNews) {
+        var conversion = new Conversion(request, exchange.version());
+        conversion.convert(response);
+        if (conversion.hasAdvanced && !conversion.hasDataOrError) {
             // In a new task rather than recursively, because the skipped range may be long.
-            exchange.executor().execute(() -> askAgain(exchange, request));
+            exchange.executor().execute(() -> fetchAgain(exchange, request));
         } else {
-            exchange.respond(write(answer, exchange.version()));
+            exchange.respond(write(response, exchange.version()));
         }
     }
 
-    private record Place(String topic, int partition) {}
+    private record PartitionKey(String topic, int partition) {}
 
     /** The conversion of one response. */
-    private final class Form {
-        private final Map<Place, FetchPartition> asks = new HashMap<>();
+    private final class Conversion {
+        private final Map<PartitionKey, FetchPartition> requests = new HashMap<>();
         private final MessageSetWriter messages;
-        private int leftBytes;
+        private int remainingBytes;
         private boolean hasMessages;
-        private boolean hasNews;
-        private boolean hasMoved;
+        private boolean hasDataOrError;
+        private boolean hasAdvanced;
 
-        Form(FetchRequestData request, short version) {
+        Conversion(FetchRequestData request, short version) {
             for (FetchTopic topic : request.topics()) {
                 for (FetchPartition partition : topic.partitions()) {
-                    asks.put(new Place(topic.topic(), partition.partition()), partition);
+                    requests.put(new PartitionKey(topic.topic(), partition.partition()), partition);
                 }
             }
             this.messages = new MessageSetWriter(version < 2 ? 0 : 1, BATCH_BYTES_MAX);
-            this.leftBytes = request.maxBytes();
+            this.remainingBytes = request.maxBytes();
         }
 
-        void convert(FetchResponseData answer) {
-            for (FetchableTopicResponse topic : answer.responses()) {
+        void convert(FetchResponseData response) {
+            for (FetchableTopicResponse topic : response.responses()) {
                 for (PartitionData data : topic.partitions()) {
-                    FetchPartition asked =
-                            asks.get(new Place(topic.topic(), data.partitionIndex()));
-                    if (data.errorCode() == Errors.NONE.code() && asked != null) {
-                        convert(topic.topic(), data, asked);
+                    FetchPartition requested =
+                            requests.get(new PartitionKey(topic.topic(), data.partitionIndex()));
+                    if (data.errorCode() == Errors.NONE.code() && requested != null) {
+                        convert(topic.topic(), data, requested);
                     }
-                    hasNews |= data.errorCode() != Errors.NONE.code();
+                    hasDataOrError |= data.errorCode() != Errors.NONE.code();
                 }
             }
         }
 
-        private void convert(String topic, PartitionData data, FetchPartition asked) {
+        private void convert(String topic, PartitionData data, FetchPartition requested) {
             // Only a single batch exceeds the size of a response.
             if (data.records() != null && data.records().sizeInBytes() > BATCH_BYTES_MAX) {
-                rejectAsTooLarge(topic, data, asked);
+                rejectAsTooLarge(topic, data, requested);
                 return;
             }
             try {
-                Messages shown =
+                Messages converted =
                         messages.write(
                                 bytes(data.records()),
-                                asked.fetchOffset(),
-                                Math.min(leftBytes, asked.partitionMaxBytes()),
+                                requested.fetchOffset(),
+                                Math.min(remainingBytes, requested.partitionMaxBytes()),
                                 !hasMessages);
-                int shownBytes = shown.bytes().remaining();
-                leftBytes = Math.max(0, leftBytes - shownBytes);
-                hasMessages |= shownBytes > 0;
-                hasNews |= shownBytes > 0;
-                data.setRecords(MemoryRecords.readableRecords(shown.bytes()));
-                if (shown.nextOffset() > asked.fetchOffset()) {
-                    hasMoved = true;
-                    asked.setFetchOffset(shown.nextOffset());
+                int convertedBytes = converted.bytes().remaining();
+                remainingBytes = Math.max(0, remainingBytes - convertedBytes);
+                hasMessages |= convertedBytes > 0;
+                hasDataOrError |= convertedBytes > 0;
+                data.setRecords(MemoryRecords.readableRecords(converted.bytes()));
+                if (converted.nextOffset() > requested.fetchOffset()) {
+                    hasAdvanced = true;
+                    requested.setFetchOffset(converted.nextOffset());
                 }
             } catch (CorruptBatchException unreadable) {
                 if (unreadable.isTooLarge()) {
-                    rejectAsTooLarge(topic, data, asked);
+                    rejectAsTooLarge(topic, data, requested);
                 } else {
                     data.setErrorCode(Errors.CORRUPT_MESSAGE.code())
                             .setRecords(MemoryRecords.EMPTY);
@@ -186,11 +188,11 @@ final class LegacyFetch implements ApiHandler {
     }
 
     /** The response has no error message field. The client retries, so this is logged only once. */
-    private void rejectAsTooLarge(String topic, PartitionData data, FetchPartition asked) {
+    private void rejectAsTooLarge(String topic, PartitionData data, FetchPartition requested) {
         if (hasWarned.compareAndSet(false, true)) {
             LOG.warn(
                     "cannot convert offset {} of {}-{} for a consumer that uses Fetch v0 to v3: its batch or record exceeds {} bytes; upgrade the consumer, or increase TAFFRAIL_HEAP",
-                    asked.fetchOffset(),
+                    requested.fetchOffset(),
                     topic,
                     data.partitionIndex(),
                     BATCH_BYTES_MAX);
@@ -214,20 +216,20 @@ final class LegacyFetch implements ApiHandler {
                 : MemoryRecords.EMPTY.buffer();
     }
 
-    static LegacyAnswer write(FetchResponseData answer, short version) {
-        return LegacyAnswer.of(
+    static LegacyResponse write(FetchResponseData response, short version) {
+        return LegacyResponse.of(
                 ApiKeys.FETCH.id,
                 out -> {
                     if (version >= 1) {
-                        out.writeInt(answer.throttleTimeMs());
+                        out.writeInt(response.throttleTimeMs());
                     }
-                    out.writeInt(answer.responses().size());
-                    for (FetchableTopicResponse topic : answer.responses()) {
-                        LegacyAnswer.writeString(out, topic.topic());
+                    out.writeInt(response.responses().size());
+                    for (FetchableTopicResponse topic : response.responses()) {
+                        LegacyResponse.writeString(out, topic.topic());
                         out.writeInt(topic.partitions().size());
                         for (PartitionData data : topic.partitions()) {
                             out.writeInt(data.partitionIndex());
-                            out.writeShort(LegacyAnswer.error(data.errorCode()));
+                            out.writeShort(LegacyResponse.error(data.errorCode()));
                             out.writeLong(data.highWatermark());
                             ByteBuffer set = bytes(data.records());
                             out.writeInt(set.remaining());
@@ -246,11 +248,13 @@ final class LegacyFetch implements ApiHandler {
      * equal share of the broker's limit.
      */
     static FetchRequestData readOld(Readable in, short version) {
-        in.readInt(); // The replica id is ignored, because Taffrail's followers do not use these versions.
+        in.readInt(); // The replica id is ignored, because Taffrail's followers do not use
+        // these versions.
         var request = new FetchRequestData().setReplicaId(-1);
         request.setMaxWaitMs(in.readInt()).setMinBytes(in.readInt());
-        int askedBytes = version >= MAX_BYTES_FROM ? in.readInt() : ANSWER_BYTES_MAX;
-        request.setMaxBytes(Math.max(0, Math.min(askedBytes, ANSWER_BYTES_MAX)));
+        int requestedBytes =
+                version >= FIRST_VERSION_WITH_MAX_BYTES ? in.readInt() : RESPONSE_BYTES_MAX;
+        request.setMaxBytes(Math.max(0, Math.min(requestedBytes, RESPONSE_BYTES_MAX)));
         int topics = LegacyArray.length(in, "topic");
         int partitions = 0;
         for (int i = 0; i < topics; i++) {
@@ -258,8 +262,8 @@ final class LegacyFetch implements ApiHandler {
             partitions += topic.partitions().size();
             request.topics().add(topic);
         }
-        if (version < MAX_BYTES_FROM) {
-            share(request, Math.max(SHARE_BYTES_MIN, ANSWER_BYTES_MAX / Math.max(1, partitions)));
+        if (version < FIRST_VERSION_WITH_MAX_BYTES) {
+            share(request, Math.max(SHARE_BYTES_MIN, RESPONSE_BYTES_MAX / Math.max(1, partitions)));
         }
         return request;
     }

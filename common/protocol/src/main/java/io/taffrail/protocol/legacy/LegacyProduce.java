@@ -63,35 +63,36 @@ final class LegacyProduce implements ApiHandler {
             return;
         }
         var request = exchange.request(ProduceRequestData.class);
-        List<Refused> refused = convert(request);
-        if (request.acks() == 0 && !refused.isEmpty()) {
-            exchange.refuse("a produce request with acks=0 failed");
+        List<RejectedPartition> rejected = convert(request);
+        if (request.acks() == 0 && !rejected.isEmpty()) {
+            exchange.closeConnection("a produce request with acks=0 failed");
             return;
         }
         handler.handle(
                 exchange.translated(
                         OLDEST,
                         request,
-                        answer -> {
-                            if (answer == null) {
+                        result -> {
+                            if (result == null) {
                                 exchange.respondNothing();
                             } else {
-                                var response = (ProduceResponseData) answer;
-                                refused.forEach(each -> each.addTo(response));
+                                var response = (ProduceResponseData) result;
+                                rejected.forEach(each -> each.addTo(response));
                                 exchange.respond(write(response, exchange.version()));
                             }
                         }));
     }
 
     /** A partition whose messages are rejected. */
-    private record Refused(String topic, int partition, Errors error) {
+    private record RejectedPartition(String topic, int partition, Errors error) {
         void addTo(ProduceResponseData response) {
-            var answers = response.responses().find(topic, Uuid.ZERO_UUID);
-            if (answers == null) {
-                answers = new TopicProduceResponse().setName(topic);
-                response.responses().add(answers);
+            var responses = response.responses().find(topic, Uuid.ZERO_UUID);
+            if (responses == null) {
+                responses = new TopicProduceResponse().setName(topic);
+                response.responses().add(responses);
             }
-            answers.partitionResponses()
+            responses
+                    .partitionResponses()
                     .add(
                             new PartitionProduceResponse()
                                     .setIndex(partition)
@@ -104,10 +105,10 @@ final class LegacyProduce implements ApiHandler {
      * Replaces message sets with batches. Partitions that cannot be converted are removed from the
      * request and returned.
      */
-    private List<Refused> convert(ProduceRequestData request) {
+    private List<RejectedPartition> convert(ProduceRequestData request) {
         var reader = new MessageSetReader(SETS_BYTES_MAX);
         long nowMs = clock.nowMs();
-        var refused = new ArrayList<Refused>();
+        var rejected = new ArrayList<RejectedPartition>();
         for (var topic : request.topicData()) {
             topic.partitionData()
                     .removeIf(data -> {
@@ -128,19 +129,20 @@ final class LegacyProduce implements ApiHandler {
                                 error = Errors.CORRUPT_MESSAGE;
                             }
                         }
-                        return refused.add(new Refused(topic.name(), data.index(), error));
+                        return rejected.add(
+                                new RejectedPartition(topic.name(), data.index(), error));
                     });
         }
-        return refused;
+        return rejected;
     }
 
-    static LegacyAnswer write(ProduceResponseData response, short version) {
-        return LegacyAnswer.of(
+    static LegacyResponse write(ProduceResponseData response, short version) {
+        return LegacyResponse.of(
                 ApiKeys.PRODUCE.id,
                 out -> {
                     out.writeInt(response.responses().size());
                     for (TopicProduceResponse topic : response.responses()) {
-                        LegacyAnswer.writeString(out, topic.name());
+                        LegacyResponse.writeString(out, topic.name());
                         out.writeInt(topic.partitionResponses().size());
                         for (PartitionProduceResponse partition : topic.partitionResponses()) {
                             write(out, partition, version);
@@ -156,7 +158,7 @@ final class LegacyProduce implements ApiHandler {
             DataOutputStream out, PartitionProduceResponse partition, short version)
             throws IOException {
         out.writeInt(partition.index());
-        out.writeShort(LegacyAnswer.error(partition.errorCode()));
+        out.writeShort(LegacyResponse.error(partition.errorCode()));
         out.writeLong(partition.baseOffset());
         if (version >= 2) {
             out.writeLong(partition.logAppendTimeMs());

@@ -14,13 +14,14 @@ public final class LegacyVersions {
     /**
      * Wraps the Produce, Fetch and CreateTopics handlers so that they start at version 0, keeping
      * the order of all handlers.
+     *
      * @param clock supplies timestamps for messages of magic 0, which have none
      */
-    public static List<ApiHandler> before(Collection<? extends ApiHandler> handlers, Clock clock) {
-        return handlers.stream().map(handler -> before(handler, clock)).toList();
+    public static List<ApiHandler> wrap(Collection<? extends ApiHandler> handlers, Clock clock) {
+        return handlers.stream().map(handler -> wrap(handler, clock)).toList();
     }
 
-    private static ApiHandler before(ApiHandler handler, Clock clock) {
+    private static ApiHandler wrap(ApiHandler handler, Clock clock) {
         short key = handler.range().key();
         if (key == ApiKeys.PRODUCE.id) {
             return new LegacyProduce(handler, clock);

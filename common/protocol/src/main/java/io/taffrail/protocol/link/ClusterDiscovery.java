@@ -16,7 +16,7 @@ final class ClusterDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
 
     private final Loop loop;
-    private final ControllerRotation rota;
+    private final ControllerRotation rotation;
     private final FollowedImage followed;
     private final long retryMs;
     private final Supplier<CompletableFuture<FollowMetadataResponse>> request;
@@ -27,13 +27,13 @@ final class ClusterDiscovery {
 
     ClusterDiscovery(
             Loop loop,
-            ControllerRotation rota,
+            ControllerRotation rotation,
             FollowedImage followed,
             long retryMs,
             Supplier<CompletableFuture<FollowMetadataResponse>> request,
             BooleanSupplier isClosed) {
         this.loop = loop;
-        this.rota = rota;
+        this.rotation = rotation;
         this.followed = followed;
         this.retryMs = retryMs;
         this.request = request;
@@ -49,7 +49,7 @@ final class ClusterDiscovery {
     private void attempt() {
         if (!isClosed.getAsBoolean()) {
             attempt++;
-            rota.begin();
+            rotation.begin();
             request.get()
                     .whenComplete((response, failure) ->
                             loop.execute(() -> onResponse(response, failure)));
@@ -64,15 +64,18 @@ final class ClusterDiscovery {
         if (response != null && response.errorCode() == Errors.NONE.code()) {
             followed.apply(response);
         }
-        if (followed.now().clusterId().isEmpty()) {
+        if (followed.current().clusterId().isEmpty()) {
             // A controller that started together with this node takes a little longer to be ready.
-            LOG.debug("controller {} does not have a cluster id yet", rota.current(), failure);
+            LOG.debug("controller {} does not have a cluster id yet", rotation.current(), failure);
             notices.onUnknown(
-                    attempt, rota.current(), Registration.whyUnknown(response, failure), retryMs);
-            rota.pass();
+                    attempt,
+                    rotation.current(),
+                    RegistrationMessages.whyUnknown(response, failure),
+                    retryMs);
+            rotation.advance();
             loop.schedule(retryMs, this::attempt);
         } else {
-            discovered.complete(followed.now().clusterId());
+            discovered.complete(followed.current().clusterId());
         }
     }
 }

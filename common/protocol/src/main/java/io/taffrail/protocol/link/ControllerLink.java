@@ -54,14 +54,14 @@ public final class ControllerLink implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
 
-    private final ControllerRotation rota;
+    private final ControllerRotation rotation;
     private final DuplicateWait duplicate;
     private volatile long nodeEpoch = -1;
 
     // Owned by the loop.
     private List<UUID> logDirectories = List.of();
     private BooleanSupplier wantsFence = () -> false;
-    private Runnable onToldToServe = () -> {};
+    private Runnable onUnfenced = () -> {};
     private final Map<String, String> settings = new TreeMap<>();
     private boolean hasDeclared;
     private int attempt;
@@ -79,20 +79,21 @@ public final class ControllerLink implements AutoCloseable {
         this.loop = loop;
         this.followed = new FollowedImage(loop);
         this.duplicate = new DuplicateWait(loop);
-        this.rota = new ControllerRotation(config.controllers());
+        this.rotation = new ControllerRotation(config.controllers());
     }
 
     /**
      * Discovers the cluster without joining it.
+     *
      * @return completes on the link's loop with the cluster id
      */
     public CompletableFuture<String> discover() {
         return new ClusterDiscovery(
                         loop,
-                        rota,
+                        rotation,
                         followed,
                         config.retryMs(),
-                        () -> askMetadata(Lanes.FOLLOW, -1, 0),
+                        () -> requestMetadata(Lanes.FOLLOW, -1, 0),
                         () -> phase == Phase.CLOSED)
                 .begin();
     }
@@ -113,7 +114,7 @@ public final class ControllerLink implements AutoCloseable {
         List<String> missing = Protections.missing(image(), config.nodeId(), enabled);
         if (!missing.isEmpty()) {
             String why = Protections.describeMissing(missing);
-            end(why);
+            failFatally(why);
             throw new IllegalStateException(why);
         }
         if (!enabled.isEmpty()) {
@@ -123,11 +124,12 @@ public final class ControllerLink implements AutoCloseable {
 
     /**
      * Joins the cluster, and stays registered until the link is closed.
-     * @param ofDirectories ids of the node's log directories; empty for a gateway
+     *
+     * @param directoryIds ids of the node's log directories; empty for a gateway
      */
-    public void register(List<UUID> ofDirectories) {
+    public void register(List<UUID> directoryIds) {
         loop.execute(() -> {
-            logDirectories = List.copyOf(ofDirectories);
+            logDirectories = List.copyOf(directoryIds);
             register();
         });
     }
@@ -143,6 +145,7 @@ public final class ControllerLink implements AutoCloseable {
 
     /**
      * Requests fencing while the condition holds. It is checked for each heartbeat.
+     *
      * @param wanted called on the link's loop
      */
     public void fenceWhile(BooleanSupplier wanted) {
@@ -151,15 +154,16 @@ public final class ControllerLink implements AutoCloseable {
 
     /**
      * Sets the callback for every heartbeat response in which the node is unfenced.
-     * @param told called on the link's loop
+     *
+     * @param callback called on the link's loop
      */
-    public void whenToldToServe(Runnable told) {
-        loop.execute(() -> onToldToServe = told);
+    public void whenUnfenced(Runnable callback) {
+        loop.execute(() -> onUnfenced = callback);
     }
 
     /** The cluster's metadata; empty before the first response. */
     public MetadataImage image() {
-        return followed.now();
+        return followed.current();
     }
 
     /**
@@ -171,6 +175,7 @@ public final class ControllerLink implements AutoCloseable {
 
     /**
      * Waits until the image satisfies the predicate.
+     *
      * @return completes on the link's loop with true, or with false on timeout
      */
     public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) {
@@ -179,25 +184,26 @@ public final class ControllerLink implements AutoCloseable {
 
     /**
      * Fetches the latest metadata from the controller.
+     *
      * @return completes on the link's loop with true once the image is updated and all listeners
-     * are notified, or with false if the request failed
+     *     are notified, or with false if the request failed
      */
     public CompletableFuture<Boolean> refresh() {
         var refreshing = new CompletableFuture<Boolean>();
         loop.execute(() -> {
             int thisAttempt = attempt;
-            askMetadata(Lanes.CONTROL, followed.knownIndex(), 0)
+            requestMetadata(Lanes.CONTROL, followed.knownIndex(), 0)
                     .whenComplete((response, failure) ->
                             loop.execute(() -> {
-                                boolean isKnown =
+                                boolean isRefreshed =
                                         response != null
                                                 && response.errorCode() == Errors.NONE.code()
                                                 && thisAttempt == attempt
                                                 && phase == Phase.REGISTERED;
-                                if (isKnown) {
+                                if (isRefreshed) {
                                     followed.apply(response);
                                 }
-                                refreshing.complete(isKnown);
+                                refreshing.complete(isRefreshed);
                             }));
         });
         return refreshing;
@@ -224,20 +230,26 @@ public final class ControllerLink implements AutoCloseable {
     /** Sends a request to the last known active controller. */
     public <T extends ApiMessage> CompletableFuture<T> send(
             ApiMessage request, long timeoutMs, Class<T> responseType) {
-        return client.send(rota.current(), Lanes.of(request), request, timeoutMs, responseType);
+        return client.send(rotation.current(), Lanes.of(request), request, timeoutMs, responseType);
     }
 
     /** Like {@link #send}, for requests that may take the controller a long time. */
     public <T extends ApiMessage> CompletableFuture<T> lookUp(
             ApiMessage request, long timeoutMs, Class<T> responseType) {
-        return client.send(rota.current(), Lanes.LOOK_UP, request, timeoutMs, responseType);
+        return client.send(rotation.current(), Lanes.LOOK_UP, request, timeoutMs, responseType);
     }
 
     /** Sends on behalf of a user, in the given version or {@link NodeClient#HIGHEST_COMMON}. */
     public <T extends ApiMessage> CompletableFuture<T> sendFor(
             Requester requester, ApiMessage request, int version, long timeoutMs, Class<T> type) {
         return client.sendFor(
-                requester, rota.current(), Lanes.of(request), request, version, timeoutMs, type);
+                requester,
+                rotation.current(),
+                Lanes.of(request),
+                request,
+                version,
+                timeoutMs,
+                type);
     }
 
     /**
@@ -263,18 +275,18 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /** Whether the attempt was abandoned or the link is closed. */
-    private boolean isOver(int ofAttempt) {
-        return ofAttempt != attempt || phase == Phase.CLOSED;
+    private boolean isAbandoned(int attemptId) {
+        return attemptId != attempt || phase == Phase.CLOSED;
     }
 
     /**
      * @param afterIndex the response starts after this log index; -1 requests all metadata
      * @param waitMs how long the controller waits for new entries
      */
-    private CompletableFuture<FollowMetadataResponse> askMetadata(
+    private CompletableFuture<FollowMetadataResponse> requestMetadata(
             int lane, long afterIndex, int waitMs) {
         return client.send(
-                rota.current(),
+                rotation.current(),
                 lane,
                 new FollowMetadataRequest(config.nodeId(), nodeEpoch, afterIndex, waitMs),
                 waitMs == 0 ? config.heartbeatMs() * 10 : waitMs * 3L,
@@ -287,8 +299,10 @@ public final class ControllerLink implements AutoCloseable {
         }
         int thisAttempt = ++attempt;
         phase = Phase.UNREGISTERED;
-        rota.begin();
-        var request = Registration.request(config, image().clusterId(), logDirectories, nodeEpoch);
+        rotation.begin();
+        var request =
+                RegistrationMessages.request(
+                        config, image().clusterId(), logDirectories, nodeEpoch);
         hasDeclared = mustDeclare();
         if (!settings.isEmpty()) {
             // Sent even below the required rules level, which may have risen since. Older
@@ -296,61 +310,61 @@ public final class ControllerLink implements AutoCloseable {
             DeclaredSettings.write(request, settings);
         }
         client.send(
-                        rota.current(),
+                        rotation.current(),
                         Lanes.CONTROL,
                         request,
-                        config.heartbeatMs() * rota.heartbeatsToRegister(isServing),
+                        config.heartbeatMs() * rotation.heartbeatsToRegister(isServing),
                         BrokerRegistrationResponseData.class)
                 .whenComplete((response, failure) ->
                         loop.execute(() -> onRegistered(thisAttempt, response, failure)));
     }
 
     private void onRegistered(
-            int ofAttempt,
+            int attemptId,
             @Nullable BrokerRegistrationResponseData response,
             @Nullable Throwable failure) {
-        if (isOver(ofAttempt)) {
+        if (isAbandoned(attemptId)) {
             return;
         }
-        rota.note(response != null);
+        rotation.recordOutcome(response != null);
         if (response == null) {
             retry("cannot be reached: " + (failure == null ? "" : failure.getMessage()));
         } else if (response.errorCode() == Errors.POLICY_VIOLATION.code()) {
-            end(Registration.decommissioned(config.nodeId()));
+            failFatally(RegistrationMessages.decommissioned(config.nodeId()));
         } else if (!logDirectories.isEmpty() && duplicate.isFinal(response.errorCode(), image())) {
-            end(Registration.duplicate(config.nodeId(), image()));
+            failFatally(RegistrationMessages.duplicate(config.nodeId(), image()));
         } else if (response.errorCode() != Errors.NONE.code()) {
             retry(
                     "rejected this node's registration: "
-                            + Registration.refusal(response.errorCode()));
+                            + RegistrationMessages.describeRejection(response.errorCode()));
         } else if (nodeEpoch < 0) {
-            onAdmitted(ofAttempt, response.brokerEpoch());
+            onAdmitted(attemptId, response.brokerEpoch());
         } else {
             RollbackCheck.run(
                     image(),
-                    askMetadata(Lanes.CONTROL, -1, 0),
+                    requestMetadata(Lanes.CONTROL, -1, 0),
                     loop,
-                    () -> isOver(ofAttempt),
-                    () -> onAdmitted(ofAttempt, response.brokerEpoch()),
+                    () -> isAbandoned(attemptId),
+                    () -> onAdmitted(attemptId, response.brokerEpoch()),
                     this::retry,
-                    this::end);
+                    this::failFatally);
         }
     }
 
-    private void onAdmitted(int ofAttempt, long epoch) {
+    private void onAdmitted(int attemptId, long epoch) {
         duplicate.reset();
         nodeEpoch = epoch;
         phase = Phase.REGISTERED;
         notices.reset();
-        follow(ofAttempt);
-        heartbeat(ofAttempt);
+        follow(attemptId);
+        heartbeat(attemptId);
     }
 
     /** Removes this process from the cluster after a fatal error. */
-    private void end(String why) {
+    private void failFatally(String why) {
         phase = Phase.CLOSED;
         LOG.error("{}", why);
-        OwnProcess.end(why);
+        OwnProcess.exit(why);
         left.complete(null);
         ready.completeExceptionally(new IllegalStateException(why));
     }
@@ -362,38 +376,39 @@ public final class ControllerLink implements AutoCloseable {
             left.complete(null);
             return;
         }
-        notices.onRetry(rota.current(), why, config.retryMs());
-        rota.pass();
+        notices.onRetry(rotation.current(), why, config.retryMs());
+        rotation.advance();
         loop.schedule(
-                rota.retryDelayMs(config.retryMs(), config.heartbeatMs(image())), this::register);
+                rotation.retryDelayMs(config.retryMs(), config.heartbeatMs(image())),
+                this::register);
     }
 
-    private void heartbeat(int ofAttempt) {
-        if (isOver(ofAttempt)) {
+    private void heartbeat(int attemptId) {
+        if (isAbandoned(attemptId)) {
             return;
         }
         var request =
-                Registration.heartbeat(
+                RegistrationMessages.heartbeat(
                         config, nodeEpoch, image(), wantsFence.getAsBoolean(), isLeaving);
         boolean mayWait = !isServing || isLeaving;
         client.send(
-                        rota.current(),
+                        rotation.current(),
                         Lanes.HEARTBEAT,
                         request,
-                        config.heartbeatMs() * ControllerRotation.heartbeatsToAnswer(mayWait),
+                        config.heartbeatMs() * ControllerRotation.heartbeatsToRespond(mayWait),
                         BrokerHeartbeatResponseData.class)
                 .whenComplete((response, failure) ->
-                        loop.execute(() -> onHeartbeat(ofAttempt, response, failure)));
+                        loop.execute(() -> onHeartbeat(attemptId, response, failure)));
     }
 
     private void onHeartbeat(
-            int ofAttempt,
+            int attemptId,
             @Nullable BrokerHeartbeatResponseData response,
             @Nullable Throwable failure) {
-        if (isOver(ofAttempt)) {
+        if (isAbandoned(attemptId)) {
             return;
         }
-        rota.note(response != null);
+        rotation.recordOutcome(response != null);
         if (response == null) {
             retry("did not respond: " + (failure == null ? "" : failure.getMessage()));
             return;
@@ -402,7 +417,7 @@ public final class ControllerLink implements AutoCloseable {
             retry("rejected a heartbeat: " + Errors.forCode(response.errorCode()));
             return;
         }
-        rota.resetBackoff();
+        rotation.resetBackoff();
         isServing = !response.isFenced();
         // A fenced node has no leadership to move first.
         if (isLeaving && (response.shouldShutDown() || response.isFenced())) {
@@ -410,7 +425,7 @@ public final class ControllerLink implements AutoCloseable {
             return;
         }
         if (!response.isFenced()) {
-            onToldToServe.run();
+            onUnfenced.run();
             ready.complete(null);
         }
         if (mustDeclare() != hasDeclared && !isLeaving) {
@@ -423,21 +438,21 @@ public final class ControllerLink implements AutoCloseable {
                 response.isFenced()
                         ? Math.min(20, config.heartbeatMs())
                         : config.heartbeatMs(image());
-        loop.schedule(pauseMs, () -> heartbeat(ofAttempt));
+        loop.schedule(pauseMs, () -> heartbeat(attemptId));
     }
 
-    private void follow(int ofAttempt) {
-        if (isOver(ofAttempt)) {
+    private void follow(int attemptId) {
+        if (isAbandoned(attemptId)) {
             return;
         }
-        askMetadata(Lanes.FOLLOW, followed.knownIndex(), FOLLOW_WAIT_MS)
+        requestMetadata(Lanes.FOLLOW, followed.knownIndex(), FOLLOW_WAIT_MS)
                 .whenComplete((response, failure) ->
-                        loop.execute(() -> onFollowed(ofAttempt, response, failure)));
+                        loop.execute(() -> onFollowed(attemptId, response, failure)));
     }
 
     private void onFollowed(
-            int ofAttempt, @Nullable FollowMetadataResponse response, @Nullable Throwable failure) {
-        if (isOver(ofAttempt)) {
+            int attemptId, @Nullable FollowMetadataResponse response, @Nullable Throwable failure) {
+        if (isAbandoned(attemptId)) {
             return;
         }
         if (response == null) {
@@ -446,7 +461,7 @@ public final class ControllerLink implements AutoCloseable {
             retry("rejected the metadata fetch: " + Errors.forCode(response.errorCode()));
         } else {
             followed.apply(response);
-            follow(ofAttempt);
+            follow(attemptId);
         }
     }
 }

@@ -16,18 +16,18 @@ final class ControllerRotation {
      * An unfenced node abandons a controller that has not responded for this long. A new leader
      * gives each node one session, four heartbeats from the start of its leadership, to find it.
      */
-    private static final int TO_ANSWER = 3;
+    private static final int RESPONSE_HEARTBEATS = 3;
 
     /**
      * For an unresponsive controller, which would otherwise delay an unfenced node in every round.
      */
-    private static final int OF_THE_SILENT = 1;
+    private static final int UNRESPONSIVE_HEARTBEATS = 1;
 
     /**
      * To unfence a node or let it shut down, a controller must reach a quorum and may have to
      * change thousands of partitions. No client depends on the node during that time.
      */
-    private static final int TO_DECIDE = 10;
+    private static final int DECISION_HEARTBEATS = 10;
 
     /** An election takes a few rounds, so delays and timeouts double only after this many. */
     private static final int ROUNDS_PER_DOUBLING = 4;
@@ -35,7 +35,7 @@ final class ControllerRotation {
     private final List<NodeAddress> all;
 
     /** The controllers that did not respond to their last request. */
-    private final Set<NodeAddress> silent = new HashSet<>();
+    private final Set<NodeAddress> unresponsive = new HashSet<>();
 
     private int turn;
     private int failures;
@@ -59,7 +59,7 @@ final class ControllerRotation {
     }
 
     /** Moves on, so that the next attempt uses the next controller. */
-    void pass() {
+    void advance() {
         turn++;
         failures++;
     }
@@ -78,11 +78,11 @@ final class ControllerRotation {
     }
 
     /** Records whether the current controller responded. */
-    void note(boolean hasAnswered) {
-        if (hasAnswered) {
-            silent.remove(current);
+    void recordOutcome(boolean hasResponded) {
+        if (hasResponded) {
+            unresponsive.remove(current);
         } else {
-            silent.add(current);
+            unresponsive.add(current);
         }
     }
 
@@ -91,16 +91,16 @@ final class ControllerRotation {
      */
     long heartbeatsToRegister(boolean isServing) {
         // A hung controller must not keep the node from a new leader for a whole session.
-        int limit = silent.containsAll(all) ? TO_DECIDE : TO_ANSWER;
-        return isServing && all.size() > 1 && silent.contains(current)
-                ? backOff(OF_THE_SILENT, limit)
-                : TO_DECIDE;
+        int limit = unresponsive.containsAll(all) ? DECISION_HEARTBEATS : RESPONSE_HEARTBEATS;
+        return isServing && all.size() > 1 && unresponsive.contains(current)
+                ? backOff(UNRESPONSIVE_HEARTBEATS, limit)
+                : DECISION_HEARTBEATS;
     }
 
     /**
      * @param mayWait whether the node is waiting to be unfenced or to shut down
      */
-    static int heartbeatsToAnswer(boolean mayWait) {
-        return mayWait ? TO_DECIDE : TO_ANSWER;
+    static int heartbeatsToRespond(boolean mayWait) {
+        return mayWait ? DECISION_HEARTBEATS : RESPONSE_HEARTBEATS;
     }
 }

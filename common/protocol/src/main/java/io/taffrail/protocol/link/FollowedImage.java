@@ -30,7 +30,7 @@ final class FollowedImage {
     }
 
     /** Empty before the first response. */
-    MetadataImage now() {
+    MetadataImage current() {
         return image;
     }
 

@@ -19,20 +19,20 @@ final class RetryNotices {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLink.class);
 
     /** Reasons include exception messages, so their number must be limited. */
-    private static final int TOLD_MAX = 20;
+    private static final int LOGGED_MAX = 20;
 
     /** Controllers that are started together with this node need some time. */
     private static final long QUIET_MS = 30_000;
 
     private static final long WARN_EVERY_MS = 60_000;
 
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> logged = new HashSet<>();
     private final Map<NodeAddress, String> latest = new LinkedHashMap<>();
     private long warnAtMs;
 
     void onRetry(NodeAddress controller, String why, long retryMs) {
         warnIfLasting(controller, why);
-        if (told.size() < TOLD_MAX && told.add(controller + " " + why)) {
+        if (logged.size() < LOGGED_MAX && logged.add(controller + " " + why)) {
             LOG.info("controller {} {}; retrying every {} ms", controller, why, retryMs);
         }
     }
@@ -64,7 +64,7 @@ final class RetryNotices {
 
     /** Lets later failures be logged again. */
     void reset() {
-        told.clear();
+        logged.clear();
         latest.clear();
     }
 }

@@ -16,32 +16,33 @@ final class RollbackCheck {
 
     /**
      * Calls at most one of the three callbacks, on the loop.
+     *
      * @param known the node's image before it requested the full metadata
      */
     static void run(
             MetadataImage known,
             CompletableFuture<FollowMetadataResponse> whole,
             Loop loop,
-            BooleanSupplier isOver,
+            BooleanSupplier isAbandoned,
             Runnable onCurrent,
             Consumer<String> onNoResponse,
             Consumer<String> onOlder) {
         whole.whenComplete((response, _) ->
                 loop.execute(() -> {
-                    if (isOver.getAsBoolean()) {
+                    if (isAbandoned.getAsBoolean()) {
                         return;
                     }
                     if (response == null || response.errorCode() != Errors.NONE.code()) {
                         onNoResponse.accept("did not return its metadata");
                         return;
                     }
-                    String forgotten = Rollback.between(known, response.image());
-                    if (forgotten == null) {
+                    String missing = Rollback.between(known, response.image());
+                    if (missing == null) {
                         onCurrent.run();
                     } else {
                         onOlder.accept(
                                 "The controller's metadata is older than this node's: it lacks %s. Restore the newest copy of the controller's directory, then restart this node (docs/guides/recover-controllers.md)."
-                                        .formatted(forgotten));
+                                        .formatted(missing));
                     }
                 }));
     }

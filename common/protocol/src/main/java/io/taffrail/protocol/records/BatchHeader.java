@@ -67,7 +67,7 @@ public final class BatchHeader {
     }
 
     /** Wraps the batch at that position. Returns false if there is none or it is incomplete. */
-    public boolean wrapIfWhole(ByteBuffer bytes, int at) {
+    public boolean wrapIfComplete(ByteBuffer bytes, int at) {
         if (bytes.limit() - at < SIZE_BYTES) {
             return false;
         }
@@ -236,7 +236,7 @@ public final class BatchHeader {
     /** The sequence of the last record; sequences wrap from 2^31 - 1 to 0. */
     public int lastSequence() {
         int base = baseSequence();
-        return base < 0 ? base : Sequence.plus(base, lastOffsetDelta());
+        return base < 0 ? base : ProducerSequence.plus(base, lastOffsetDelta());
     }
 
     public int recordCount() {

@@ -56,7 +56,7 @@ public final class BatchReader implements AutoCloseable {
     private int valueLength;
     private int headerCount;
     private int headersPosition;
-    private int behindTimestamp;
+    private int afterTimestamp;
     private int recordEnd;
 
     /**
@@ -130,6 +130,7 @@ public final class BatchReader implements AutoCloseable {
 
     /**
      * Moves to the next record.
+     *
      * @return false after the last record, provided that no bytes remain
      */
     public boolean next() throws CorruptBatchException {
@@ -174,14 +175,14 @@ public final class BatchReader implements AutoCloseable {
      * The uncompressed bytes of all remaining records, valid until the next record; null if they
      * decompress to the limit or more.
      */
-    public @Nullable ByteBuffer rest(int unpackedBytesMax) throws CorruptBatchException {
+    public @Nullable ByteBuffer rest(int uncompressedBytesMax) throws CorruptBatchException {
         int wanted = WINDOW_BYTES;
         int length = available(wanted);
-        while (stream != null && length >= wanted && wanted < unpackedBytesMax) {
+        while (stream != null && length >= wanted && wanted < uncompressedBytesMax) {
             wanted *= 2;
             length = available(wanted);
         }
-        boolean isTooLong = stream != null && length >= unpackedBytesMax;
+        boolean isTooLong = stream != null && length >= uncompressedBytesMax;
         return isTooLong ? null : window.slice(at, length);
     }
 
@@ -189,7 +190,7 @@ public final class BatchReader implements AutoCloseable {
         recordEnd = end;
         at++; // The record's own attributes are unused in version 2.
         long timestampDelta = varlong(end);
-        behindTimestamp = at;
+        afterTimestamp = at;
         offsetDelta = varint(end);
         timestamp = isLogAppendTime ? maxTimestamp : baseTimestamp + timestampDelta;
         keyLength = varint(end);
@@ -326,7 +327,7 @@ public final class BatchReader implements AutoCloseable {
 
     /** The uncompressed size of the record's offset, key, value and headers. */
     public int recordBytes() {
-        return recordEnd - behindTimestamp;
+        return recordEnd - afterTimestamp;
     }
 
     public int headerCount() {
@@ -347,8 +348,8 @@ public final class BatchReader implements AutoCloseable {
      * The encoded record after its timestamp: the offset, key, value and headers. Valid until the
      * next record.
      */
-    ByteBuffer behindTimestamp() {
-        return window.slice(behindTimestamp, recordEnd - behindTimestamp);
+    ByteBuffer afterTimestamp() {
+        return window.slice(afterTimestamp, recordEnd - afterTimestamp);
     }
 
     /** The buffer that contains the record, for direct access; valid until the next record. */

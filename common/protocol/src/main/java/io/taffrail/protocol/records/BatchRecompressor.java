@@ -27,7 +27,7 @@ public final class BatchRecompressor {
      * @param batch one complete, validated batch, from position to limit
      * @param sizeBytesMax the maximum size of the result
      * @return the batch in a new buffer, or unchanged if it already uses the codec; null if the
-     * result would exceed the limit
+     *     result would exceed the limit
      * @throws CorruptBatchException if the batch cannot be decompressed
      */
     public @Nullable ByteBuffer recompress(

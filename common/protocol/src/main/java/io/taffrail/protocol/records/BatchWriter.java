@@ -94,8 +94,9 @@ public final class BatchWriter {
 
     /**
      * Appends a record without changing its buffers.
+     *
      * @return false, without appending, if the batch would exceed its limit. The first record is
-     * always accepted, because the log decides whether it is too large.
+     *     always accepted, because the log decides whether it is too large.
      */
     public boolean append(
             long timestampMs,

@@ -36,7 +36,7 @@ public final class CommittedBatches {
         var header = new BatchHeader();
         int begun = 0;
         int at = fetched.position();
-        while (header.wrapIfWhole(fetched, at)) {
+        while (header.wrapIfComplete(fetched, at)) {
             while (begun < inOrder.size()
                     && inOrder.get(begun).firstOffset() <= header.lastOffset()) {
                 producers.add(inOrder.get(begun++).producerId());

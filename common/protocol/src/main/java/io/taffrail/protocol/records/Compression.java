@@ -47,7 +47,7 @@ public enum Compression {
 
     /**
      * @param magic the magic of the wrapper message; lz4 frames have a different checksum in magic
-     * 0
+     *     0
      */
     InputStream decompress(ByteBuffer compressed, byte magic, BufferSupplier buffers)
             throws IOException {

@@ -38,38 +38,39 @@ public final class MessageSetReader {
 
     private static final int CODEC_MASK = 0x07;
 
-    private final int unpackedBytesMax;
+    private final int uncompressedBytesMax;
     private final BufferSupplier codecBuffers = BufferSupplier.create();
     private final CRC32 crc = new CRC32();
-    private long unpackedBytes;
+    private long uncompressedBytes;
 
     /**
-     * @param unpackedBytesMax the maximum total uncompressed size of all sets that this instance
-     * reads
+     * @param uncompressedBytesMax the maximum total uncompressed size of all sets that this
+     *     instance reads
      */
-    public MessageSetReader(int unpackedBytesMax) {
-        this.unpackedBytesMax = unpackedBytesMax;
+    public MessageSetReader(int uncompressedBytesMax) {
+        this.uncompressedBytesMax = uncompressedBytesMax;
     }
 
     /**
      * Converts the set into one batch with the codec of its first wrapper, so that compressed data
      * stays compressed while it is queued. Messages of magic 0 have no timestamp and get the
      * current time.
+     *
      * @param set from its position to its limit; not modified
      */
     public ByteBuffer toBatch(ByteBuffer set, long nowMs) throws CorruptBatchException {
         ByteBuffer messages = set.slice();
         var batch = new BatchWriter(codecOf(messages), Integer.MAX_VALUE);
-        var passage = new Passage(batch, nowMs);
+        var conversion = new Conversion(batch, nowMs);
         int at = 0;
         while (at < messages.limit()) {
             ByteBuffer message = messageAt(messages, at);
             at += message.limit();
             Compression codec = check(message);
             if (codec == Compression.NONE) {
-                passage.take(message);
+                conversion.add(message);
             } else {
-                unpack(codec, message, passage);
+                decompress(codec, message, conversion);
             }
         }
         if (batch.isEmpty()) {
@@ -144,22 +145,22 @@ public final class MessageSetReader {
         return codec(message.get(ATTRIBUTES_AT));
     }
 
-    private void unpack(Compression codec, ByteBuffer wrapper, Passage passage)
+    private void decompress(Compression codec, ByteBuffer wrapper, Conversion conversion)
             throws CorruptBatchException {
         byte magic = wrapper.get(MAGIC_AT);
         wrapper.position(fieldsAt(magic));
         field(wrapper, "key");
-        ByteBuffer packed = field(wrapper, "value");
-        if (packed == null) {
+        ByteBuffer compressed = field(wrapper, "value");
+        if (compressed == null) {
             throw new CorruptBatchException("a compressed message has no value");
         }
         if (codec == Compression.SNAPPY) {
-            SnappyFrames.check(packed, unpackedBytesMax, Integer.MAX_VALUE);
+            SnappyFrames.check(compressed, uncompressedBytesMax, Integer.MAX_VALUE);
         }
-        try (InputStream stream = codec.decompress(packed, magic, codecBuffers)) {
+        try (InputStream stream = codec.decompress(compressed, magic, codecBuffers)) {
             byte[] prefix = stream.readNBytes(PREFIX_BYTES);
             while (prefix.length > 0) {
-                passage.take(inner(stream, prefix));
+                conversion.add(inner(stream, prefix));
                 prefix = stream.readNBytes(PREFIX_BYTES);
             }
         } catch (IOException | RuntimeException e) {
@@ -173,8 +174,8 @@ public final class MessageSetReader {
             throw new CorruptBatchException("a compressed message set ends inside a message");
         }
         int messageBytes = messageBytes(ByteBuffer.wrap(prefix).getInt(Long.BYTES));
-        if (messageBytes > unpackedBytesMax) {
-            throw tooMuch();
+        if (messageBytes > uncompressedBytesMax) {
+            throw tooLarge();
         }
         // Allocates as data arrives, so that a false length cannot exhaust memory.
         byte[] rest = stream.readNBytes(messageBytes - PREFIX_BYTES);
@@ -188,10 +189,10 @@ public final class MessageSetReader {
         return message;
     }
 
-    private CorruptBatchException tooMuch() {
+    private CorruptBatchException tooLarge() {
         return new CorruptBatchException(
                 "the message sets decompress to more than "
-                        + unpackedBytesMax
+                        + uncompressedBytesMax
                         + " bytes: send smaller sets");
     }
 
@@ -217,19 +218,19 @@ public final class MessageSetReader {
     }
 
     /** The conversion of one set into a batch. */
-    private final class Passage {
+    private final class Conversion {
         private final BatchWriter batch;
         private final long nowMs;
 
-        Passage(BatchWriter batch, long nowMs) {
+        Conversion(BatchWriter batch, long nowMs) {
             this.batch = batch;
             this.nowMs = nowMs;
         }
 
-        void take(ByteBuffer message) throws CorruptBatchException {
-            unpackedBytes += message.limit();
-            if (unpackedBytes > unpackedBytesMax) {
-                throw tooMuch();
+        void add(ByteBuffer message) throws CorruptBatchException {
+            uncompressedBytes += message.limit();
+            if (uncompressedBytes > uncompressedBytesMax) {
+                throw tooLarge();
             }
             byte magic = message.get(MAGIC_AT);
             message.position(fieldsAt(magic));

@@ -20,6 +20,7 @@ public final class MessageSetWriter {
 
     /**
      * The converted messages and the offset to continue from.
+     *
      * @param nextOffset the offset after all processed data, even if it yielded no messages
      */
     public record Messages(ByteBuffer bytes, long nextOffset) {}
@@ -35,14 +36,15 @@ public final class MessageSetWriter {
 
     /**
      * Converts the batches from an offset on.
+     *
      * @param batches from position to limit; an incomplete last batch is skipped
      * @param bytesMax the maximum number of bytes to write
      * @param atLeastOne whether to write the first message even if it exceeds the limit
      */
     public Messages write(ByteBuffer batches, long fromOffset, int bytesMax, boolean atLeastOne)
             throws CorruptBatchException {
-        int bytesFirst = Math.min(1024, batches.remaining());
-        var set = new Set(ByteBuffer.allocate(bytesFirst), fromOffset, bytesMax, atLeastOne);
+        int initialBytes = Math.min(1024, batches.remaining());
+        var set = new Set(ByteBuffer.allocate(initialBytes), fromOffset, bytesMax, atLeastOne);
         var header = new BatchHeader();
         try (var reader =
                 new BatchReader(RECORD_BYTES_MAX, BATCH_BYTES_MAX, decompressedBytesMax)) {
@@ -123,16 +125,16 @@ public final class MessageSetWriter {
             bytes.putInt(messageBytes - MessageSetReader.PREFIX_BYTES);
             bytes.putInt(0);
             bytes.put(magic);
-            boolean saysWhoseTime = magic > 0 && isLogAppendTime;
-            bytes.put((byte) (saysWhoseTime ? MessageSetReader.LOG_APPEND_TIME_FLAG : 0));
+            boolean hasAppendTimeFlag = magic > 0 && isLogAppendTime;
+            bytes.put((byte) (hasAppendTimeFlag ? MessageSetReader.LOG_APPEND_TIME_FLAG : 0));
             if (magic > 0) {
                 bytes.putLong(record.timestamp());
             }
             put(record.key());
             put(record.value());
-            int summedFrom = start + MessageSetReader.MAGIC_AT;
+            int crcStart = start + MessageSetReader.MAGIC_AT;
             crc.reset();
-            crc.update(bytes.slice(summedFrom, bytes.position() - summedFrom));
+            crc.update(bytes.slice(crcStart, bytes.position() - crcStart));
             bytes.putInt(start + MessageSetReader.CRC_AT, (int) crc.getValue());
         }
 

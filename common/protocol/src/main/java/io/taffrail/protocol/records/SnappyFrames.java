@@ -18,10 +18,10 @@ final class SnappyFrames {
 
     private SnappyFrames() {}
 
-    static void check(ByteBuffer body, long unpackedBytesMax, int blockBytesMax)
+    static void check(ByteBuffer body, long uncompressedBytesMax, int blockBytesMax)
             throws CorruptBatchException {
         boolean isFramed = body.limit() >= STREAM_HEADER_BYTES && body.getLong(0) == MAGIC;
-        long unpackedBytes = 0;
+        long uncompressedBytes = 0;
         int at = isFramed ? STREAM_HEADER_BYTES : 0;
         while (at < body.limit()) {
             int chunkBytes = body.limit() - at;
@@ -36,10 +36,10 @@ final class SnappyFrames {
                             "snappy chunk length " + chunkBytes + " exceeds the batch");
                 }
             }
-            long blockBytes = unpackedLength(body, at, at + chunkBytes);
-            unpackedBytes += blockBytes;
-            if (unpackedBytes > unpackedBytesMax) {
-                throw CorruptBatchException.batchTooLarge(unpackedBytesMax);
+            long blockBytes = uncompressedLength(body, at, at + chunkBytes);
+            uncompressedBytes += blockBytes;
+            if (uncompressedBytes > uncompressedBytesMax) {
+                throw CorruptBatchException.batchTooLarge(uncompressedBytesMax);
             }
             if (blockBytes > blockBytesMax) {
                 throw CorruptBatchException.tooLarge("a snappy block", blockBytes, blockBytesMax);
@@ -48,7 +48,7 @@ final class SnappyFrames {
         }
     }
 
-    private static long unpackedLength(ByteBuffer body, int from, int end)
+    private static long uncompressedLength(ByteBuffer body, int from, int end)
             throws CorruptBatchException {
         long length = 0;
         for (int i = 0; i < LENGTH_BYTES_MAX && from + i < end; i++) {

@@ -2,6 +2,7 @@ package io.taffrail.protocol.records;
 
 /**
  * The compression with which a topic stores its batches, regardless of the producer's.
+ *
  * @param level on the codec's own scale, or 0 for its default; ignored by codecs without levels
  */
 public record StoredCompression(Compression compression, int level) {

@@ -40,6 +40,7 @@ public record TransactionMarker(boolean isCommit, int coordinatorEpoch) {
 
     /**
      * Reads the marker in a control batch.
+     *
      * @return null if there is none, because Kafka also has other types of control records
      */
     public static @Nullable TransactionMarker in(ByteBuffer batch, int position) {

@@ -29,6 +29,7 @@ public final class CertificateNames {
 
     /**
      * Returns null if no rule matches.
+     *
      * @param subject the certificate's subject in RFC 2253 format
      */
     public @Nullable String nameOf(String subject) {

@@ -24,6 +24,7 @@ final class Certificates {
     /**
      * Checks that each key matches its certificate. The files are often replaced one at a time, and
      * Java reports a mismatch only to clients.
+     *
      * @throws IllegalArgumentException if the certificate cannot be used
      */
     static void check(KeyStore store, char @Nullable [] password) {
@@ -53,14 +54,14 @@ final class Certificates {
         signing.initSign(key);
         signing.update(text);
         byte[] signature = signing.sign();
-        boolean isOfCertificate = false;
+        boolean matchesCertificate = false;
         if (certificate.getPublicKey().getAlgorithm().equals(key.getAlgorithm())) {
             Signature checking = Signature.getInstance(algorithm);
             checking.initVerify(certificate.getPublicKey());
             checking.update(text);
-            isOfCertificate = checking.verify(signature);
+            matchesCertificate = checking.verify(signature);
         }
-        if (!isOfCertificate) {
+        if (!matchesCertificate) {
             throw new IllegalArgumentException(
                     "the private key does not match the certificate: replace both files");
         }

@@ -93,9 +93,10 @@ public final class JwtValidator {
                                         .split("\\.", 2)[0]
                                         .toUpperCase(Locale.ROOT))
                         .sorted(
-                                Comparator.comparing((String name) -> !name.equals(settings.own()))
+                                Comparator.comparing((String name) ->
+                                                !name.equals(settings.interBrokerListener()))
                                         .thenComparing(Comparator.naturalOrder()));
-        return Stream.concat(named, Stream.of(settings.own()))
+        return Stream.concat(named, Stream.of(settings.interBrokerListener()))
                 .filter(listener ->
                         !settings.get(listener, MECHANISM, ListenerConfigs.JWKS_ENDPOINT_URL)
                                 .isBlank())
@@ -125,7 +126,7 @@ public final class JwtValidator {
                         settings.get(listener, MECHANISM, ListenerConfigs.JWKS_ENDPOINT_REFRESH_MS)
                                 .strip());
         VerificationKeyResolver keys =
-                address.startsWith("file:") ? inFile(address) : at(address, refreshMs);
+                address.startsWith("file:") ? inFile(address) : atUrl(address, refreshMs);
         this.validator = new DefaultJwtValidator(keys::resolveKey);
         this.groupsClaim = settings.get(listener, MECHANISM, ListenerConfigs.GROUPS_CLAIM).strip();
         this.skewMs =
@@ -139,12 +140,12 @@ public final class JwtValidator {
         var definitions = new ConfigDef();
         SaslConfigs.addClientSaslSupport(definitions);
         validator.configure(
-                definitions.parse(settings.given(listener, MECHANISM, "sasl.oauthbearer.")),
+                definitions.parse(settings.nonDefaults(listener, MECHANISM, "sasl.oauthbearer.")),
                 MECHANISM,
                 List.of());
     }
 
-    private static VerificationKeyResolver at(String address, long refreshMs) {
+    private static VerificationKeyResolver atUrl(String address, long refreshMs) {
         var keys = new HttpsJwks(address);
         keys.setSimpleHttpGet(new IssuerRequests(Clock.system()));
         keys.setDefaultCacheDuration(TimeUnit.MILLISECONDS.toSeconds(refreshMs));
@@ -178,7 +179,7 @@ public final class JwtValidator {
             Map<String, Object> claims =
                     JsonUtil.parseJson(new String(payload, StandardCharsets.UTF_8));
             var origin = Origin.external(valid.startTimeMs(), groups(claims, groupsClaim));
-            if (!origin.holds(users, valid.principalName())) {
+            if (!origin.isValid(users, valid.principalName())) {
                 throw new Invalid("it was issued before its user was deleted", null);
             }
             // A token that is accepted only because of the clock skew allowance expires when that

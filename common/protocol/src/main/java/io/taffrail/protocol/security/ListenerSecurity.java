@@ -37,7 +37,7 @@ public final class ListenerSecurity {
                     null,
                     NodeTrust.NONE,
                     null,
-                    UserLimits.NONE,
+                    UserRestrictions.NONE,
                     () -> AccessImage.EMPTY,
                     Runnable::run,
                     Map.of());
@@ -48,7 +48,7 @@ public final class ListenerSecurity {
     private final @Nullable TlsKeys keys;
     private final boolean isTransition;
     private final @Nullable NodeSecret nodes;
-    private final UserLimits limits;
+    private final UserRestrictions limits;
     private final Supplier<AccessImage> users;
     private final Executor work;
     private final Map<String, Mechanism> mechanisms;
@@ -64,7 +64,7 @@ public final class ListenerSecurity {
      * @param nodes authenticates nodes; null if they do not authenticate here
      * @param work runs steps that take milliseconds, so that they do not delay other clients
      * @param mechanisms the mechanisms for users, by name; empty if users do not authenticate with
-     * SASL
+     *     SASL
      */
     ListenerSecurity(
             String name,
@@ -73,7 +73,7 @@ public final class ListenerSecurity {
             @Nullable TlsKeys keys,
             NodeTrust trust,
             @Nullable NodeSecret nodes,
-            UserLimits limits,
+            UserRestrictions limits,
             Supplier<AccessImage> users,
             Executor work,
             Map<String, Mechanism> mechanisms) {
@@ -103,7 +103,7 @@ public final class ListenerSecurity {
     }
 
     /** Creates the TLS handler for one connection of an encrypted listener. */
-    public SslHandler encrypting() {
+    public SslHandler newSslHandler() {
         return Objects.requireNonNull(keys, "a plaintext listener").ofServer(work);
     }
 
@@ -113,35 +113,37 @@ public final class ListenerSecurity {
     }
 
     /** Whether a client must authenticate before its requests are handled. */
-    public boolean mustSignIn() {
-        return protocol.hasPasswords() && !isTransition;
+    public boolean requiresAuthentication() {
+        return protocol.usesSasl() && !isTransition;
     }
 
     /** Whether the listener supports SASL authentication at all. */
-    public boolean canSignIn() {
-        return protocol.hasPasswords() || nodes != null;
+    public boolean supportsAuthentication() {
+        return protocol.usesSasl() || nodes != null;
     }
 
     /** Whether every client is authenticated, by password or by certificate. */
-    public boolean knowsClients() {
-        return !isTransition && settings.knowsClients(name);
+    public boolean authenticatesClients() {
+        return !isTransition && settings.authenticatesClients(name);
     }
 
     /**
      * Whether an unauthenticated client is admitted.
+     *
      * @param rules the current access rules
      */
     public boolean isOpen(AccessRules rules) {
-        return isTransition || !knowsClients() && rules.areOpenToStrangers();
+        return isTransition || !authenticatesClients() && rules.areOpenToAnonymous();
     }
 
     /** The identity of a client that has not authenticated. */
-    public Caller stranger(String host) {
+    public Caller unauthenticatedCaller(String host) {
         return isTransition ? new Caller(Principal.UNSIGNED, host) : Caller.anonymous(host);
     }
 
     /**
      * Restricts a caller's permissions for this listener.
+     *
      * @param rules the caller's permissions under the cluster's rules
      */
     public Access limit(Access rules, AccessSettings settings) {
@@ -164,9 +166,10 @@ public final class ListenerSecurity {
 
     /**
      * The principal of the client's certificate; null if there is no certificate.
+     *
      * @throws IOException if no mapping rule matches it
      */
-    public @Nullable Principal certified(SSLSession session) throws IOException {
+    public @Nullable Principal certificatePrincipal(SSLSession session) throws IOException {
         if (certificateNames == null) {
             return null;
         }
@@ -204,7 +207,7 @@ public final class ListenerSecurity {
     }
 
     /** The maximum request size of an unauthenticated client. */
-    public int strangersBytesMax() {
+    public int unauthenticatedBytesMax() {
         return (int) number(settings.get(name, ListenerConfigs.SASL_SERVER_MAX_RECEIVE_SIZE));
     }
 

@@ -79,17 +79,17 @@ public final class NodeSecret {
     SaslSession begin() throws SaslException {
         var server =
                 new ScramSaslServerFactory()
-                        .createSaslServer(SCRAM, "kafka", "", Map.of(), this::giveCredential);
+                        .createSaslServer(SCRAM, "kafka", "", Map.of(), this::supplyCredential);
         return new SaslSession(
                 MECHANISM,
                 server,
-                () -> SignedIn.forEver(Principal.node(server.getAuthorizationID())));
+                () -> SaslIdentity.withoutExpiry(Principal.node(server.getAuthorizationID())));
     }
 
-    private void giveCredential(Callback[] callbacks) {
+    private void supplyCredential(Callback[] callbacks) {
         for (Callback callback : callbacks) {
-            if (callback instanceof ScramCredentialCallback asked) {
-                asked.scramCredential(credential());
+            if (callback instanceof ScramCredentialCallback request) {
+                request.scramCredential(credential());
             }
         }
     }
@@ -97,7 +97,7 @@ public final class NodeSecret {
     private synchronized ScramCredential credential() {
         ScramCredential known = credential;
         if (known == null) {
-            known = Passwords.kafkas(Passwords.credential(SCRAM, secret));
+            known = Passwords.toKafka(Passwords.credential(SCRAM, secret));
             credential = known;
         }
         return known;
@@ -105,6 +105,7 @@ public final class NodeSecret {
 
     /**
      * The client side, with which this node authenticates to another.
+     *
      * @param node this node's name at the peer, such as {@code broker-1}
      */
     public SaslClient client(String node) throws SaslException {
@@ -115,10 +116,11 @@ public final class NodeSecret {
                         "kafka",
                         "",
                         Map.of(),
-                        callbacks -> giveSecret(callbacks, node));
+                        callbacks -> supplySecret(callbacks, node));
     }
 
-    private void giveSecret(Callback[] callbacks, String node) throws UnsupportedCallbackException {
+    private void supplySecret(Callback[] callbacks, String node)
+            throws UnsupportedCallbackException {
         for (Callback callback : callbacks) {
             switch (callback) {
                 case NameCallback name -> name.setName(node);

@@ -36,7 +36,7 @@ public final class NodeSecurity implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSecurity.class);
 
     /** The interval at which the certificate files are checked for changes. */
-    private static final int LOOK_S = 5;
+    private static final int RELOAD_INTERVAL_S = 5;
 
     private static final int IDLE_S = 30;
 
@@ -67,9 +67,9 @@ public final class NodeSecurity implements AutoCloseable {
         this.users = users;
         this.clock = clock;
         this.secret =
-                trust.ofCluster() != null || !needsSecret(properties)
-                        ? trust.ofCluster()
-                        : trust.ofProcess();
+                trust.clusterSecret() != null || !needsSecret(properties)
+                        ? trust.clusterSecret()
+                        : trust.processSecret();
         if (secret == null && hasRules(properties)) {
             LOG.warn(
                     "ACLs are enabled, but nodes do not authenticate to each other: set"
@@ -95,8 +95,8 @@ public final class NodeSecurity implements AutoCloseable {
     public static boolean needsSecret(Map<String, String> properties) {
         var listeners = new ListenerSettings(properties);
         return hasRules(properties)
-                || listeners.protocol(listeners.own()) != ListenerProtocol.PLAINTEXT
-                || listeners.protocol(listeners.ofControllers()) != ListenerProtocol.PLAINTEXT;
+                || listeners.protocol(listeners.interBrokerListener()) != ListenerProtocol.PLAINTEXT
+                || listeners.protocol(listeners.controllerListener()) != ListenerProtocol.PLAINTEXT;
     }
 
     private static boolean hasRules(Map<String, String> properties) {
@@ -105,12 +105,13 @@ public final class NodeSecurity implements AutoCloseable {
 
     /**
      * The security of a client listener.
+     *
      * @param name {@link Endpoint#KAFKA} for the inter-node listener
      * @throws IllegalArgumentException if its settings are invalid
      */
     public ListenerSecurity listener(String name) {
         return name.equals(Endpoint.KAFKA)
-                ? ofNodes(settings.own(), false)
+                ? ofNodes(settings.interBrokerListener(), false)
                 : listener(name, null, false);
     }
 
@@ -126,7 +127,7 @@ public final class NodeSecurity implements AutoCloseable {
 
     private static List<String> protections(ListenerSettings settings, boolean hasAuthorizer) {
         List<String> enabled = new ArrayList<>();
-        if (settings.knowsClients(settings.own())) {
+        if (settings.authenticatesClients(settings.interBrokerListener())) {
             enabled.add(Protections.AUTHENTICATION);
         }
         if (hasAuthorizer) {
@@ -138,7 +139,7 @@ public final class NodeSecurity implements AutoCloseable {
     /** Like {@link #protections}, plus the protection of the controller listener. */
     public List<String> controllerProtections() {
         List<String> enabled = protections();
-        if (settings.knowsClients(settings.ofControllers())) {
+        if (settings.authenticatesClients(settings.controllerListener())) {
             enabled.add("controller authentication");
         }
         return enabled;
@@ -153,34 +154,34 @@ public final class NodeSecurity implements AutoCloseable {
     public Unauthenticated unauthenticated() {
         return trust.isTransition()
                 ? Unauthenticated.UNRESTRICTED
-                : settings.knowsClients(settings.own())
+                : settings.authenticatesClients(settings.interBrokerListener())
                         ? Unauthenticated.REJECTED
                         : Unauthenticated.ANONYMOUS;
     }
 
     /** What the listener of a controller requires. */
     public ListenerSecurity ofController() {
-        return ofNodes(settings.ofControllers(), true);
+        return ofNodes(settings.controllerListener(), true);
     }
 
-    private ListenerSecurity ofNodes(String name, boolean isOfControllers) {
-        if (secret == null && settings.protocol(name).hasPasswords()) {
+    private ListenerSecurity ofNodes(String name, boolean isControllerListener) {
+        if (secret == null && settings.protocol(name).usesSasl()) {
             throw new IllegalArgumentException(
                     ("listener %s requires SASL authentication, but there is no node secret: set"
                                     + " taffrail.security.node-secret-file to a file with the same random secret on every node")
                             .formatted(name));
         }
-        return listener(name, secret, isOfControllers);
+        return listener(name, secret, isControllerListener);
     }
 
     private ListenerSecurity listener(
-            String name, @Nullable NodeSecret nodes, boolean isOfControllers) {
+            String name, @Nullable NodeSecret nodes, boolean isControllerListener) {
         ListenerProtocol protocol = settings.protocol(name);
         String clientAuth = settings.get(name, ListenerConfigs.SSL_CLIENT_AUTH);
-        if (!isOfControllers
+        if (!isControllerListener
                 && !clientAuth.equals("none")
                 && !(protocol.isEncrypted()
-                        && ofTls(name).containsKey(ListenerConfigs.SSL_CLIENT_AUTH))) {
+                        && tlsSettings(name).containsKey(ListenerConfigs.SSL_CLIENT_AUTH))) {
             LOG.warn(
                     "ssl.client.auth={} has no effect on listener {}, which uses {}: use SSL, or SASL_SSL with listener.name.{}.ssl.client.auth",
                     clientAuth,
@@ -199,22 +200,24 @@ public final class NodeSecurity implements AutoCloseable {
                 name,
                 settings,
                 protocol,
-                protocol.isEncrypted() ? watched(TlsKeys.ofListener(name, ofTls(name))) : null,
+                protocol.isEncrypted()
+                        ? watched(TlsKeys.ofListener(name, tlsSettings(name)))
+                        : null,
                 trust,
                 nodes,
-                new UserLimits(
-                        secret != null && !trust.isTransition(), isOfControllers, superUsers),
+                new UserRestrictions(
+                        secret != null && !trust.isTransition(), isControllerListener, superUsers),
                 users,
                 work,
-                protocol.hasPasswords() ? mechanisms(name) : Map.of());
+                protocol.usesSasl() ? mechanisms(name) : Map.of());
     }
 
-    private Map<String, String> ofTls(String listener) {
-        Map<String, String> given = settings.given(listener, null, "ssl.");
-        boolean asksForBoth =
+    private Map<String, String> tlsSettings(String listener) {
+        Map<String, String> given = settings.nonDefaults(listener, null, "ssl.");
+        boolean appliesClientAuth =
                 settings.hasOwn(listener, ListenerConfigs.SSL_CLIENT_AUTH)
-                        || !settings.protocol(listener).hasPasswords();
-        if (!asksForBoth) {
+                        || !settings.protocol(listener).usesSasl();
+        if (!appliesClientAuth) {
             given.remove(ListenerConfigs.SSL_CLIENT_AUTH);
         }
         return given;
@@ -230,7 +233,7 @@ public final class NodeSecurity implements AutoCloseable {
                     switch (name) {
                         case JwtValidator.MECHANISM -> {
                             var validator = new JwtValidator(settings, listener);
-                            yield () -> SignedTokens.begin(validator, users, clock);
+                            yield () -> OAuthBearerCallbacks.begin(validator, users, clock);
                         }
                         case PasswordLookup.PLAIN -> {
                             Map<String, String> own = PlainUsers.of(settings, listener);
@@ -249,16 +252,17 @@ public final class NodeSecurity implements AutoCloseable {
 
     /** How to connect to the inter-node listener of brokers and gateways. */
     public PeerSecurity ofPeers() {
-        return peers(settings.own());
+        return peers(settings.interBrokerListener());
     }
 
     /** How to connect to controllers. */
     public PeerSecurity ofControllers() {
-        return peers(settings.ofControllers());
+        return peers(settings.controllerListener());
     }
 
     /**
      * The keys for traffic between controllers; null if the controller listener is not encrypted.
+     *
      * @param hosts the hosts of all controllers, as they address each other
      */
     public @Nullable QuorumKeys ofQuorum(Collection<String> hosts) {
@@ -267,10 +271,10 @@ public final class NodeSecurity implements AutoCloseable {
 
     /** The keys for traffic between controllers whose hosts may change. */
     public @Nullable QuorumKeys ofQuorum(Supplier<Collection<String>> hosts) {
-        String listener = settings.ofControllers();
+        String listener = settings.controllerListener();
         return settings.protocol(listener).isEncrypted()
                 ? new QuorumKeys(
-                        watched(TlsKeys.ofClient(settings.given(listener, null, "ssl."))),
+                        watched(TlsKeys.ofClient(settings.nonDefaults(listener, null, "ssl."))),
                         hosts,
                         trust.isTransition())
                 : null;
@@ -279,7 +283,7 @@ public final class NodeSecurity implements AutoCloseable {
     private PeerSecurity peers(String listener) {
         return new PeerSecurity(
                 settings.protocol(listener).isEncrypted()
-                        ? watched(TlsKeys.ofClient(settings.given(listener, null, "ssl.")))
+                        ? watched(TlsKeys.ofClient(settings.nonDefaults(listener, null, "ssl.")))
                         : null,
                 secret,
                 trust.isTransition());
@@ -287,13 +291,17 @@ public final class NodeSecurity implements AutoCloseable {
 
     private TlsKeys watched(TlsKeys opened) {
         if (keys.isEmpty()) {
-            work.scheduleWithFixedDelay(this::lookForChanges, LOOK_S, LOOK_S, TimeUnit.SECONDS);
+            work.scheduleWithFixedDelay(
+                    this::reloadChangedKeys,
+                    RELOAD_INTERVAL_S,
+                    RELOAD_INTERVAL_S,
+                    TimeUnit.SECONDS);
         }
         keys.add(opened);
         return opened;
     }
 
-    private void lookForChanges() {
+    private void reloadChangedKeys() {
         keys.forEach(TlsKeys::refresh);
     }
 

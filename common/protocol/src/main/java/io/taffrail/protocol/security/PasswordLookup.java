@@ -28,7 +28,7 @@ final class PasswordLookup implements CallbackHandler {
     private final String mechanism;
     private final Supplier<AccessImage> users;
     private final Passwords passwords;
-    private final Map<String, String> ofListener;
+    private final Map<String, String> listenerPasswords;
     private String user = "";
     private @Nullable ScramCredential used;
 
@@ -36,40 +36,40 @@ final class PasswordLookup implements CallbackHandler {
             String mechanism,
             Supplier<AccessImage> users,
             Passwords passwords,
-            Map<String, String> ofListener) {
+            Map<String, String> listenerPasswords) {
         this.mechanism = mechanism;
         this.users = users;
         this.passwords = passwords;
-        this.ofListener = ofListener;
+        this.listenerPasswords = listenerPasswords;
     }
 
     /**
      * @param mechanism PLAIN or a SCRAM mechanism
-     * @param ofListener PLAIN passwords by user that only this listener accepts
+     * @param listenerPasswords PLAIN passwords by user that only this listener accepts
      */
     static SaslSession begin(
             String mechanism,
             Supplier<AccessImage> users,
             Passwords passwords,
-            Map<String, String> ofListener)
+            Map<String, String> listenerPasswords)
             throws SaslException {
-        var lookup = new PasswordLookup(mechanism, users, passwords, ofListener);
+        var lookup = new PasswordLookup(mechanism, users, passwords, listenerPasswords);
         SaslServerFactory factory =
                 mechanism.equals(PLAIN)
                         ? new PlainSaslServerFactory()
                         : new ScramSaslServerFactory();
         var server = factory.createSaslServer(mechanism, "kafka", "", Map.of(), lookup);
-        return new SaslSession(mechanism, server, lookup::signedIn);
+        return new SaslSession(mechanism, server, lookup::identity);
     }
 
-    private SignedIn signedIn() {
+    private SaslIdentity identity() {
         String name = user;
         ScramCredential by = used;
         return by == null
-                ? SignedIn.forEver(Principal.user(name))
-                : new SignedIn(
+                ? SaslIdentity.withoutExpiry(Principal.user(name))
+                : new SaslIdentity(
                         Principal.user(name),
-                        SignedIn.NEVER,
+                        SaslIdentity.NEVER,
                         now -> by.equals(now.credentials(name).get(by.mechanism())));
     }
 
@@ -78,24 +78,24 @@ final class PasswordLookup implements CallbackHandler {
         for (Callback callback : callbacks) {
             switch (callback) {
                 case NameCallback name -> user = name.getDefaultName();
-                case ScramCredentialCallback asked -> give(asked);
-                case PlainAuthenticateCallback asked ->
-                        asked.authenticated(isRight(new String(asked.password())));
+                case ScramCredentialCallback request -> supplyCredential(request);
+                case PlainAuthenticateCallback request ->
+                        request.authenticated(isCorrect(new String(request.password())));
                 default -> throw new UnsupportedCallbackException(callback);
             }
         }
     }
 
-    private void give(ScramCredentialCallback asked) {
+    private void supplyCredential(ScramCredentialCallback request) {
         ScramCredential known = users.get().credentials(user).get(mechanism);
         if (known != null) {
             used = known;
-            asked.scramCredential(Passwords.kafkas(known));
+            request.scramCredential(Passwords.toKafka(known));
         }
     }
 
-    private boolean isRight(String password) {
-        if (Passwords.areSame(ofListener.get(user), password)) {
+    private boolean isCorrect(String password) {
+        if (Passwords.areSame(listenerPasswords.get(user), password)) {
             return true;
         }
         used = passwords.matching(users.get(), user, password).orElse(null);

@@ -24,35 +24,35 @@ public final class Passwords {
     /** The SCRAM minimum, as in {@code kafka-configs}. Clients must compute the iterations too. */
     private static final int ITERATIONS = 4_096;
 
-    private static final long REMEMBERED_MS = 300_000;
-    private static final int REMEMBERED_MAX = 10_000;
+    private static final long CACHE_MS = 300_000;
+    private static final int CACHE_ENTRIES_MAX = 10_000;
 
     /** Checked for unknown users, so that rejecting them takes as long as a wrong password. */
-    private static final ScramCredential NOBODYS =
+    private static final ScramCredential DUMMY_CREDENTIAL =
             credential(ScramMechanism.SCRAM_SHA_256.mechanismName(), "nobody");
 
     private final Clock clock;
 
     /** Limits hashing to half of the CPUs, so that password guessing cannot starve other work. */
-    private final Semaphore places =
+    private final Semaphore hashingPermits =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
     private final byte[] key = formatter(ScramMechanism.SCRAM_SHA_256).secureRandomBytes();
 
     /** Verified passwords by credential, with the most recently used last. */
-    private final Map<ScramCredential, Remembered> right = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<ScramCredential, CacheEntry> verified = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * @param mark an HMAC of the password, with a key that only this process has
+     * @param digest an HMAC of the password, with a key that only this process has
      */
-    private record Remembered(byte[] mark, long untilMs) {}
+    private record CacheEntry(byte[] digest, long untilMs) {}
 
     public Passwords(Clock clock) {
         this.clock = clock;
     }
 
     /** Whether that user exists and has that password. */
-    public boolean isRight(AccessImage users, String user, String password) {
+    public boolean isCorrect(AccessImage users, String user, String password) {
         return matching(users, user, password).isPresent();
     }
 
@@ -60,28 +60,29 @@ public final class Passwords {
     Optional<ScramCredential> matching(AccessImage users, String user, String password) {
         Map<String, ScramCredential> credentials = users.credentials(user);
         if (credentials.isEmpty() || password.isEmpty()) {
-            isOf(NOBODYS, "somebody");
+            matches(DUMMY_CREDENTIAL, "somebody");
             return Optional.empty();
         }
-        byte[] mark = mark(password);
+        byte[] digest = digest(password);
         return credentials.values().stream()
-                .filter(credential -> isRemembered(credential, mark))
+                .filter(credential -> isCached(credential, digest))
                 .findFirst()
-                .or(() -> computed(credentials, password, mark));
+                .or(() -> computed(credentials, password, digest));
     }
 
     private Optional<ScramCredential> computed(
-            Map<String, ScramCredential> credentials, String password, byte[] mark) {
+            Map<String, ScramCredential> credentials, String password, byte[] digest) {
         Optional<ScramCredential> found =
                 credentials.values().stream()
-                        .filter(credential -> isOf(credential, password))
+                        .filter(credential -> matches(credential, password))
                         .findFirst();
-        found.ifPresent(credential -> remember(credential, mark));
+        found.ifPresent(credential -> cache(credential, digest));
         return found;
     }
 
     /**
      * Derives the credential to store for a new password.
+     *
      * @param mechanism {@code SCRAM-SHA-256} or {@code SCRAM-SHA-512}
      * @throws IllegalArgumentException for another mechanism or an empty password
      */
@@ -112,10 +113,10 @@ public final class Passwords {
                         ScramFormatter.toBytes(known), ScramFormatter.toBytes(given));
     }
 
-    private boolean isOf(ScramCredential credential, String password) {
+    private boolean matches(ScramCredential credential, String password) {
         ScramFormatter formatter =
                 formatter(ScramMechanism.forMechanismName(credential.mechanism()));
-        places.acquireUninterruptibly();
+        hashingPermits.acquireUninterruptibly();
         try {
             byte[] salted =
                     formatter.saltedPassword(
@@ -126,11 +127,11 @@ public final class Passwords {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         } finally {
-            places.release();
+            hashingPermits.release();
         }
     }
 
-    private byte[] mark(String password) {
+    private byte[] digest(String password) {
         try {
             return formatter(ScramMechanism.SCRAM_SHA_256)
                     .hmac(key, ScramFormatter.toBytes(password));
@@ -139,20 +140,20 @@ public final class Passwords {
         }
     }
 
-    private boolean isRemembered(ScramCredential credential, byte[] mark) {
-        synchronized (right) {
-            Remembered known = right.get(credential);
+    private boolean isCached(ScramCredential credential, byte[] digest) {
+        synchronized (verified) {
+            CacheEntry known = verified.get(credential);
             return known != null
                     && clock.nowMs() < known.untilMs()
-                    && MessageDigest.isEqual(known.mark(), mark);
+                    && MessageDigest.isEqual(known.digest(), digest);
         }
     }
 
-    private void remember(ScramCredential credential, byte[] mark) {
-        synchronized (right) {
-            right.put(credential, new Remembered(mark, clock.nowMs() + REMEMBERED_MS));
-            if (right.size() > REMEMBERED_MAX) {
-                right.remove(right.keySet().iterator().next());
+    private void cache(ScramCredential credential, byte[] digest) {
+        synchronized (verified) {
+            verified.put(credential, new CacheEntry(digest, clock.nowMs() + CACHE_MS));
+            if (verified.size() > CACHE_ENTRIES_MAX) {
+                verified.remove(verified.keySet().iterator().next());
             }
         }
     }
@@ -165,7 +166,7 @@ public final class Passwords {
         }
     }
 
-    static org.apache.kafka.common.security.scram.ScramCredential kafkas(
+    static org.apache.kafka.common.security.scram.ScramCredential toKafka(
             ScramCredential credential) {
         return new org.apache.kafka.common.security.scram.ScramCredential(
                 bytes(credential.salt()),

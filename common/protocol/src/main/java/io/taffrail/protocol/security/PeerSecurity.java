@@ -23,7 +23,7 @@ public final class PeerSecurity {
     }
 
     /** Creates the TLS handler for one connection; null for plaintext. */
-    public @Nullable SslHandler encrypting(String host, int port) {
+    public @Nullable SslHandler newSslHandler(String host, int port) {
         // The handshake runs on the connection's event loop, because there are few connections to
         // nodes.
         return keys == null ? null : keys.ofClient(host, port, ImmediateExecutor.INSTANCE);
@@ -31,9 +31,10 @@ public final class PeerSecurity {
 
     /**
      * The SASL client that authenticates this node; null if nodes do not authenticate.
+     *
      * @param node this node's name at the peer
      */
-    public @Nullable SaslClient signIn(String node) throws SaslException {
+    public @Nullable SaslClient saslClient(String node) throws SaslException {
         return secret == null ? null : secret.client(node);
     }
 

@@ -31,6 +31,7 @@ final class PlainUsers {
 
     /**
      * The passwords by user name.
+     *
      * @throws IllegalArgumentException if the settings cannot be parsed
      */
     static Map<String, String> of(ListenerSettings settings, String listener) {

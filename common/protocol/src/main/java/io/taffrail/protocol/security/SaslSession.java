@@ -13,59 +13,59 @@ public final class SaslSession {
 
     private final String mechanism;
     private final SaslServer server;
-    private final Supplier<SignedIn> conclusion;
+    private final Supplier<SaslIdentity> identity;
 
     /** The result of evaluating a client's token. */
     public sealed interface Step {}
 
     /** A challenge to which the client must respond. */
-    public record GoesOn(byte[] token) implements Step {}
+    public record Challenge(byte[] token) implements Step {}
 
-    public record Done(byte[] token, SignedIn who) implements Step {}
+    public record Done(byte[] token, SaslIdentity identity) implements Step {}
 
     /**
      * @param message for the client, worded as in Kafka; it does not reveal whether the user exists
      */
-    public record Refused(String message) implements Step {}
+    public record Rejected(String message) implements Step {}
 
     /**
      * The credential cannot be checked now. Clients retry after a disconnect, but not a rejection.
      */
     public record Undecided(String reason) implements Step {}
 
-    static final class NotKnownYet extends RuntimeException {
+    static final class UndecidedException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        NotKnownYet(String reason) {
+        UndecidedException(String reason) {
             super(reason);
         }
     }
 
     /**
-     * @param conclusion called once, when authentication succeeds
+     * @param identity called once, when authentication succeeds
      */
-    SaslSession(String mechanism, SaslServer server, Supplier<SignedIn> conclusion) {
+    SaslSession(String mechanism, SaslServer server, Supplier<SaslIdentity> identity) {
         this.mechanism = mechanism;
         this.server = server;
-        this.conclusion = conclusion;
+        this.identity = identity;
     }
 
     public String mechanism() {
         return mechanism;
     }
 
-    public Step take(byte[] token) {
+    public Step evaluate(byte[] token) {
         try {
-            byte[] answer = server.evaluateResponse(token);
-            byte[] sent = answer == null ? new byte[0] : answer;
-            return server.isComplete() ? new Done(sent, conclusion.get()) : new GoesOn(sent);
-        } catch (NotKnownYet e) {
+            byte[] response = server.evaluateResponse(token);
+            byte[] sent = response == null ? new byte[0] : response;
+            return server.isComplete() ? new Done(sent, identity.get()) : new Challenge(sent);
+        } catch (UndecidedException e) {
             return new Undecided(String.valueOf(e.getMessage()));
         } catch (SaslAuthenticationException e) {
-            return new Refused(String.valueOf(e.getMessage()));
+            return new Rejected(String.valueOf(e.getMessage()));
         } catch (SaslException | RuntimeException e) {
-            return new Refused(
+            return new Rejected(
                     "Authentication failed during authentication due to invalid credentials with SASL mechanism "
                             + mechanism);
         }

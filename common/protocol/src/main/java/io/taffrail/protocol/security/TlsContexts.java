@@ -56,9 +56,12 @@ final class TlsContexts {
         if (stores.own() != null) {
             builder.keyManager(keys(typed, stores, stores.own()));
         }
-        String comparesNames = text(typed, SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
+        String identificationAlgorithm =
+                text(typed, SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
         builder.endpointIdentificationAlgorithm(
-                comparesNames == null || comparesNames.isBlank() ? null : comparesNames);
+                identificationAlgorithm == null || identificationAlgorithm.isBlank()
+                        ? null
+                        : identificationAlgorithm);
         return common(builder, typed, stores).build();
     }
 
@@ -74,7 +77,8 @@ final class TlsContexts {
             builder.sslContextProvider(Security.getProvider(provider));
         }
         List<String> ciphers = words(typed, SslConfigs.SSL_CIPHER_SUITES_CONFIG);
-        return builder.sslProvider(isBoring(typed, stores) ? SslProvider.OPENSSL : SslProvider.JDK)
+        return builder.sslProvider(
+                        usesBoringSsl(typed, stores) ? SslProvider.OPENSSL : SslProvider.JDK)
                 .trustManager(trusted)
                 .protocols(words(typed, SslConfigs.SSL_ENABLED_PROTOCOLS_CONFIG))
                 .ciphers(ciphers.isEmpty() ? null : ciphers);
@@ -88,12 +92,14 @@ final class TlsContexts {
                         String.valueOf(typed.get(SslConfigs.SSL_KEYMANAGER_ALGORITHM_CONFIG)));
         // Without the cache, every connection would convert the key to the native format again.
         KeyManagerFactory factory =
-                isBoring(typed, stores) ? new OpenSslCachingX509KeyManagerFactory(plain) : plain;
+                usesBoringSsl(typed, stores)
+                        ? new OpenSslCachingX509KeyManagerFactory(plain)
+                        : plain;
         factory.init(own, stores.password());
         return factory;
     }
 
-    private static boolean isBoring(Map<String, Object> typed, TlsKeys.Stores stores)
+    private static boolean usesBoringSsl(Map<String, Object> typed, TlsKeys.Stores stores)
             throws GeneralSecurityException {
         return OpenSsl.isAvailable()
                 && typed.get(SslConfigs.SSL_PROVIDER_CONFIG) == null

@@ -37,17 +37,18 @@ final class TlsKeys {
 
     private final String owner;
     private final Map<String, String> settings;
-    private final boolean isOfServer;
+    private final boolean isServer;
     private volatile Opened opened;
 
     /** Only {@link #refresh} reads and writes it. */
-    private List<Stamp> read;
+    private List<Stamp> loadedStamps;
 
     /** The most recently loaded context and stores. */
     private record Opened(SslContext context, Stores stores) {}
 
     /**
      * The key stores, for a library that sets up TLS itself.
+     *
      * @param own null if there is no key store
      * @param trusted null for the JVM's default trust store
      */
@@ -61,11 +62,11 @@ final class TlsKeys {
      * @param settings Kafka's settings that begin with {@code ssl.}
      * @throws IllegalArgumentException if the files cannot be used
      */
-    private TlsKeys(String owner, Map<String, String> settings, boolean isOfServer) {
+    private TlsKeys(String owner, Map<String, String> settings, boolean isServer) {
         this.owner = owner;
         this.settings = settings;
-        this.isOfServer = isOfServer;
-        this.read = stamps();
+        this.isServer = isServer;
+        this.loadedStamps = stamps();
         try {
             this.opened = open();
         } catch (RuntimeException | GeneralSecurityException | SSLException e) {
@@ -88,7 +89,7 @@ final class TlsKeys {
 
     /**
      * @param settings those of the node's own listener, whose certificate is also its client
-     * certificate
+     *     certificate
      */
     static TlsKeys ofClient(Map<String, String> settings) {
         return new TlsKeys("the connection to other nodes", settings, false);
@@ -96,6 +97,7 @@ final class TlsKeys {
 
     /**
      * Creates the handler for one accepted connection.
+     *
      * @param work runs the key exchange, which takes milliseconds
      */
     SslHandler ofServer(Executor work) {
@@ -123,10 +125,10 @@ final class TlsKeys {
      */
     synchronized void refresh() {
         List<Stamp> now = stamps();
-        if (now.equals(read)) {
+        if (now.equals(loadedStamps)) {
             return;
         }
-        read = now;
+        loadedStamps = now;
         try {
             opened = open();
             LOG.info(
@@ -149,7 +151,7 @@ final class TlsKeys {
         if (own != null) {
             Certificates.check(own, password);
         }
-        if (!isOfServer && own != null && files.truststore() == null) {
+        if (!isServer && own != null && files.truststore() == null) {
             // Trust the node's own chain: all nodes share a CA, and the JVM trusts only public CAs.
             typed.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, DefaultSslEngineFactory.PEM_TYPE);
             typed.put(
@@ -159,7 +161,7 @@ final class TlsKeys {
         }
         var stores = new Stores(own, password, files.truststore());
         return new Opened(
-                isOfServer && own != null
+                isServer && own != null
                         ? TlsContexts.ofServer(typed, stores, own)
                         : TlsContexts.ofClient(typed, stores),
                 stores);
@@ -214,18 +216,18 @@ final class TlsKeys {
      * Joins the distinct messages of all causes, because one names the file and another the reason.
      */
     private static String reason(Throwable failure) {
-        var words = new LinkedHashSet<String>();
+        var messages = new LinkedHashSet<String>();
         for (Throwable each = failure; each != null; each = each.getCause()) {
             Throwable cause = each.getCause();
             String message = each.getMessage();
             boolean isRepeated = cause != null && cause.toString().equals(message);
             if (message != null && !isRepeated) {
-                words.add(
+                messages.add(
                         each instanceof IOException && cause == null
                                 ? each.getClass().getSimpleName() + " " + message
                                 : message);
             }
         }
-        return words.isEmpty() ? failure.toString() : String.join(": ", words);
+        return messages.isEmpty() ? failure.toString() : String.join(": ", messages);
     }
 }

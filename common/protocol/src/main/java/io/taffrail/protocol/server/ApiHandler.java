@@ -15,6 +15,7 @@ public interface ApiHandler {
 
     /**
      * Reads the request body that follows the header.
+     *
      * @throws RuntimeException if the bytes are not a valid request of that version
      */
     default ApiMessage read(Api api, Readable in, short version) {

@@ -5,6 +5,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * The versions of an API that a handler supports, as advertised to clients.
+ *
  * @param min inclusive
  * @param max inclusive
  */
@@ -15,11 +16,11 @@ public record ApiRange(short key, short min, short max) {
     }
 
     public static ApiRange followMetadata() {
-        return ours(ApiCatalog.FOLLOW_METADATA);
+        return ofExtension(ApiCatalog.FOLLOW_METADATA);
     }
 
     /** The range of a Taffrail API, which has a single version. */
-    public static ApiRange ours(short key) {
+    public static ApiRange ofExtension(short key) {
         return new ApiRange(key, (short) 0, (short) 0);
     }
 

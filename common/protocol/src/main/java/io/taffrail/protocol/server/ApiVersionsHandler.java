@@ -33,7 +33,7 @@ public final class ApiVersionsHandler implements ApiHandler {
         private static final String SHARE_VERSION = "share.version";
 
         /** Each transaction has an epoch of its own (KIP-890). */
-        private static final short WITH_AN_EPOCH_EACH = 2;
+        private static final short TRANSACTION_VERSION_2 = 2;
 
         /** A feature with the levels that this build supports and its finalized level. */
         public record Level(String name, short min, short max, short finalized) {}
@@ -52,8 +52,8 @@ public final class ApiVersionsHandler implements ApiHandler {
                             new Level(
                                     TRANSACTION_VERSION,
                                     (short) 0,
-                                    WITH_AN_EPOCH_EACH,
-                                    level >= RulesLevels.TRANSACTIONS ? WITH_AN_EPOCH_EACH : 0),
+                                    TRANSACTION_VERSION_2,
+                                    level >= RulesLevels.TRANSACTIONS ? TRANSACTION_VERSION_2 : 0),
                             new Level(
                                     SHARE_VERSION,
                                     (short) 0,
@@ -86,7 +86,7 @@ public final class ApiVersionsHandler implements ApiHandler {
         }
         if (request instanceof RequestParser.UnknownVersion) {
             response.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
-        } else if (isNameless(exchange.version(), request)) {
+        } else if (lacksSoftwareName(exchange.version(), request)) {
             response = new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
         } else {
             addFeatures(response, exchange.version());
@@ -94,7 +94,7 @@ public final class ApiVersionsHandler implements ApiHandler {
         exchange.respond(response);
     }
 
-    private static boolean isNameless(short version, ApiVersionsRequestData request) {
+    private static boolean lacksSoftwareName(short version, ApiVersionsRequestData request) {
         boolean namesSoftware =
                 isSoftwareName(request.clientSoftwareName())
                         && isSoftwareName(request.clientSoftwareVersion());

@@ -18,7 +18,7 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ListenerSecurity;
 import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.MalformedFrame;
-import io.taffrail.protocol.wire.Transport;
+import io.taffrail.protocol.wire.NettyTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -58,22 +58,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Clock clock;
     private final RequestObserver observer;
     private final ConnectionAccess access;
-    private final SignIn signIn;
+    private final ConnectionAuthenticator authenticator;
     private final Intake intake;
     private final Outbound outbound;
     private final StallWatch stalls;
     private final FrameReader frames;
     private final ReadingPause pause;
 
-    private final Deque<Exchange> unanswered = new ArrayDeque<>();
-    private int unansweredBytes;
+    private final Deque<Exchange> inFlight = new ArrayDeque<>();
+    private int inFlightBytes;
     private PeerName name = PeerName.UNKNOWN;
 
     /** Set until a connection beyond the client limits proves that it belongs to a node. */
-    private NodeRoom.@Nullable Candidate candidate;
+    private NodeConnectionReserve.@Nullable Candidate candidate;
 
-    private boolean refused;
-    private boolean hasAnswered;
+    private boolean closing;
+    private boolean hasResponded;
     private long sentAfterNs;
 
     Connection(
@@ -85,9 +85,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             Clock clock,
             RequestObserver observer,
             ConnectionAccess access,
-            ListenerSecurity asked,
-            SignInNotices notices,
-            NodeRoom.@Nullable Candidate candidate) {
+            ListenerSecurity security,
+            SecurityFailureLog notices,
+            NodeConnectionReserve.@Nullable Candidate candidate) {
         this.candidate = candidate;
         this.channel = channel;
         this.listener = listener;
@@ -96,14 +96,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.clock = clock;
         this.observer = observer;
         this.access = access;
-        this.signIn = new SignIn(this, asked, access, notices, clock);
+        this.authenticator = new ConnectionAuthenticator(this, security, access, notices, clock);
         this.intake = new Intake(this, channel, parser, config.memory());
         this.outbound = new Outbound(channel, config.memory(), this::onDrained);
         this.stalls = new StallWatch(this, intake.frameMemory(), outbound);
         this.frames =
                 new FrameReader(
                         RequestParser.HEADER_BYTES_MIN,
-                        asked.mustSignIn() ? asked.strangersBytesMax() : config.requestBytesMax(),
+                        security.requiresAuthentication()
+                                ? security.unauthenticatedBytesMax()
+                                : config.requestBytesMax(),
                         intake);
         this.pause = new ReadingPause(this, clock);
         this.sentAfterNs = clock.nanoTime() - ACCEPT_NS_MAX;
@@ -112,11 +114,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf frame = (ByteBuf) message;
-        if (refused) {
+        if (closing) {
             frame.release();
-        } else if (signIn.takesBareToken()) {
-            signIn.goOn(frame);
-        } else if (!signIn.lets(frame.getShort(frame.readerIndex()))) {
+        } else if (authenticator.expectsRawToken()) {
+            authenticator.authenticate(frame);
+        } else if (!authenticator.allows(frame.getShort(frame.readerIndex()))) {
             frame.release();
         } else {
             intake.accept(frame);
@@ -131,17 +133,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
      * independent requests on one connection.
      */
     boolean isReadyFor(short apiKey) {
-        if (refused || pause.isOn()) {
+        if (closing || pause.isOn()) {
             return false;
         }
-        Exchange last = unanswered.peekLast();
-        if (last != null && (last.isStalled() || unanswered.element().isStalled())) {
+        Exchange last = inFlight.peekLast();
+        if (last != null && (last.isStalled() || inFlight.element().isStalled())) {
             return false;
         }
         boolean isWrite = apiKey == ApiKeys.PRODUCE.id || apiKey == ApiKeys.OFFSET_COMMIT.id;
         if (name.isOurSoftware() || isWrite && (last == null || last.api().key() == apiKey)) {
-            return unansweredBytes < config.connectionBytesMax()
-                    && unanswered.size() < config.connectionRequestsMax()
+            return inFlightBytes < config.connectionBytesMax()
+                    && inFlight.size() < config.connectionRequestsMax()
                     && outbound.backlogBytes() < BACKLOG_BYTES_MAX;
         }
         return last == null && outbound.backlogBytes() == 0;
@@ -151,7 +153,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (parsed.request() instanceof ApiVersionsRequestData hello) {
             name = PeerName.of(hello, parsed.clientId());
         }
-        if (candidate != null && !mayUseNodeRoom(candidate, parsed.api().key())) {
+        if (candidate != null && !mayUseNodeReserve(candidate, parsed.api().key())) {
             frame.release();
             leases.release();
             return;
@@ -167,8 +169,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
                         frame,
                         leases,
                         clock.nanoTime());
-        unanswered.add(exchange);
-        unansweredBytes += exchange.frameBytes();
+        inFlight.add(exchange);
+        inFlightBytes += exchange.frameBytes();
         heldBytes.add(exchange.frameBytes());
         exchange.attempt(() -> parsed.handler().handle(exchange));
         if (leases.heap().isPooled() || exchange.isPooledWrite()) {
@@ -177,15 +179,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** A node sends its software name first, and then authenticates. */
-    private boolean mayUseNodeRoom(NodeRoom.Candidate unproven, short apiKey) {
+    private boolean mayUseNodeReserve(NodeConnectionReserve.Candidate unproven, short apiKey) {
         if (isInternal()) {
             unproven.accept();
             candidate = null;
-        } else if (!name.isOurSoftware() || !SignIn.isHandshake(apiKey)) {
-            refused = true;
+        } else if (!name.isOurSoftware() || !ConnectionAuthenticator.isHandshake(apiKey)) {
+            closing = true;
             unproven.reject();
         }
-        return !refused;
+        return !closing;
     }
 
     /**
@@ -195,15 +197,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
      */
     boolean isInternal() {
         return access.caller().isNode()
-                || name.isNode() && access.now().allowsOnCluster(Operation.CLUSTER_ACTION);
+                || name.isNode() && access.current().allowsOnCluster(Operation.CLUSTER_ACTION);
     }
 
     long nanoTime() {
         return clock.nanoTime();
     }
 
-    boolean isEnding() {
-        return refused;
+    boolean isClosing() {
+        return closing;
     }
 
     boolean isShortOfResponseMemory() {
@@ -217,9 +219,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         intake.close();
-        List<Exchange> abandoned = unanswered();
-        unanswered.clear();
-        unansweredBytes = 0;
+        List<Exchange> abandoned = inFlight();
+        inFlight.clear();
+        inFlightBytes = 0;
         for (Exchange exchange : abandoned) {
             exchange.interrupt();
             release(exchange);
@@ -228,23 +230,24 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent && unanswered.isEmpty()) {
+        if (event instanceof IdleStateEvent && inFlight.isEmpty()) {
             channel.close();
         } else if (event instanceof ChannelInputShutdownEvent) {
             intake.onInputEnded();
         } else if (event instanceof SslHandshakeCompletionEvent encrypted
                 && encrypted.isSuccess()) {
-            signIn.onEncrypted(channel.pipeline().get(SslHandler.class).engine().getSession());
+            authenticator.onEncrypted(
+                    channel.pipeline().get(SslHandler.class).engine().getSession());
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         switch (cause) {
-            case MalformedFrame malformed -> refuse(malformed.getMessage());
+            case MalformedFrame malformed -> reject(malformed.getMessage());
             case IOException gone -> channel.close();
             case DecoderException broken when broken.getCause() instanceof SSLException why ->
-                    signIn.onNotEncrypted(why);
+                    authenticator.onNotEncrypted(why);
             default -> {
                 LOG.error("connection from {} failed", peer(), cause);
                 channel.close();
@@ -252,25 +255,25 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    List<Exchange> unanswered() {
-        return List.copyOf(unanswered);
+    List<Exchange> inFlight() {
+        return List.copyOf(inFlight);
     }
 
     /**
      * Closes the connection without logging, because the reason is already reported or irrelevant.
      * Runs on the event loop.
      */
-    void end() {
-        refused = true;
+    void close() {
+        closing = true;
         channel.close();
     }
 
     /** Closes the connection and logs the reason. Any thread. */
-    void refuse(@Nullable String why) {
+    void reject(@Nullable String why) {
         onLoop(() -> {
-            if (!refused) {
-                refused = true;
-                observer.onRefused();
+            if (!closing) {
+                closing = true;
+                observer.onRejected();
                 LOG.info("closing the connection from {}: {}", peer(), why);
                 channel.close();
             }
@@ -287,7 +290,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         try {
-            Transport.execute(executor(), task);
+            NettyTransport.execute(executor(), task);
         } catch (RejectedExecutionException closed) {
             LOG.debug("the listener of {} has closed", peer(), closed);
         }
@@ -297,8 +300,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
      * Sends the responses that are ready. Called on the event loop when a response or room for one
      * becomes available.
      */
-    void onAnswered() {
-        writeAnswers();
+    void onResponseReady() {
+        writeResponses();
         outbound.flush();
         if (outbound.backlogBytes() > 0) {
             watchMemory();
@@ -313,34 +316,34 @@ final class Connection extends ChannelInboundHandlerAdapter {
         regulateReading();
     }
 
-    private void writeAnswers() {
-        while (!unanswered.isEmpty() && unanswered.peek().isDone()) {
-            Exchange exchange = unanswered.remove();
+    private void writeResponses() {
+        while (!inFlight.isEmpty() && inFlight.peek().isDone()) {
+            Exchange exchange = inFlight.remove();
             ApiMessage response = exchange.response();
-            if (response != null && !refused) {
+            if (response != null && !closing) {
                 write(exchange, response);
-                sentAfterNs = hasAnswered ? sentAfterNs : clock.nanoTime();
-                hasAnswered = true;
+                sentAfterNs = hasResponded ? sentAfterNs : clock.nanoTime();
+                hasResponded = true;
             }
-            observer.onAnswered(exchange.api(), clock.nanoTime() - exchange.receivedNs());
-            unansweredBytes -= exchange.frameBytes();
+            observer.onResponded(exchange.api(), clock.nanoTime() - exchange.receivedNs());
+            inFlightBytes -= exchange.frameBytes();
             release(exchange);
             if (exchange.isLast()) {
-                endAfterAnswers();
+                closeAfterResponses();
                 return;
             }
         }
     }
 
-    private void endAfterAnswers() {
-        refused = true;
+    private void closeAfterResponses() {
+        closing = true;
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
     private void write(Exchange exchange, ApiMessage response) {
         try {
             if (!outbound.write(exchange, response, isInternal())) {
-                refuse(
+                reject(
                         "there is no memory for its response to "
                                 + exchange.api().name()
                                 + ", because other clients are not reading theirs: retry, or increase TAFFRAIL_HEAP and TAFFRAIL_DIRECT_MEMORY");
@@ -351,7 +354,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     exchange.api().name(),
                     exchange.version(),
                     failure);
-            refuse("a response could not be written");
+            reject("a response could not be written");
         }
     }
 
@@ -367,19 +370,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** Lifts the size limit for unauthenticated clients, once the client has authenticated. */
-    void takeAll() {
-        frames.bound(RequestParser.HEADER_BYTES_MIN, config.requestBytesMax());
+    void liftRequestSizeLimit() {
+        frames.setSizeLimits(RequestParser.HEADER_BYTES_MIN, config.requestBytesMax());
     }
 
     /** Sends a raw frame without a header. Runs on the event loop. */
-    void sendBare(byte[] bytes) {
+    void sendRaw(byte[] bytes) {
         ByteBuf length = channel.alloc().buffer(Integer.BYTES).writeInt(bytes.length);
         channel.write(length, channel.voidPromise());
         channel.writeAndFlush(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
     }
 
     /** Schedules the task on the event loop, if the connection is still open. Any thread. */
-    void later(Runnable task, long ms) {
+    void schedule(Runnable task, long ms) {
         if (channel.isActive()) {
             onLoop(() -> channel.eventLoop().schedule(task, ms, TimeUnit.MILLISECONDS));
         }
@@ -419,8 +422,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return access;
     }
 
-    SignIn signIn() {
-        return signIn;
+    ConnectionAuthenticator authenticator() {
+        return authenticator;
     }
 
     String listener() {

@@ -2,8 +2,8 @@ package io.taffrail.protocol.server;
 
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.access.CachedAccess;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.access.RememberedAccess;
 import io.taffrail.protocol.security.ListenerSecurity;
 import java.util.function.Supplier;
 
@@ -16,40 +16,40 @@ final class ConnectionAccess {
     private final Supplier<AccessRules> rules;
     private final ListenerSecurity listener;
     private volatile Caller caller;
-    private volatile Judged judged;
+    private volatile EvaluatedAccess cached;
 
     /** The caller's permissions, cached for those rules. */
-    private record Judged(AccessRules rules, Caller caller, Access access) {}
+    private record EvaluatedAccess(AccessRules rules, Caller caller, Access access) {}
 
     ConnectionAccess(Supplier<AccessRules> rules, ListenerSecurity listener, Caller caller) {
         this.rules = rules;
         this.listener = listener;
         this.caller = caller;
-        this.judged = judge(rules.get(), caller);
+        this.cached = evaluate(rules.get(), caller);
     }
 
     /** Sets the caller once the client has authenticated. */
-    void become(Caller known) {
-        caller = known;
+    void setCaller(Caller authenticated) {
+        caller = authenticated;
     }
 
     Caller caller() {
         return caller;
     }
 
-    Access now() {
-        AccessRules present = rules.get();
-        Caller asking = caller;
-        Judged last = judged;
-        if (last.rules() != present || !last.caller().equals(asking)) {
-            last = judge(present, asking);
-            judged = last;
+    Access current() {
+        AccessRules currentRules = rules.get();
+        Caller currentCaller = caller;
+        EvaluatedAccess last = cached;
+        if (last.rules() != currentRules || !last.caller().equals(currentCaller)) {
+            last = evaluate(currentRules, currentCaller);
+            cached = last;
         }
         return last.access();
     }
 
-    private Judged judge(AccessRules rules, Caller caller) {
-        Access access = RememberedAccess.of(rules.of(caller));
-        return new Judged(rules, caller, listener.limit(access, rules.settings()));
+    private EvaluatedAccess evaluate(AccessRules rules, Caller caller) {
+        Access access = CachedAccess.of(rules.of(caller));
+        return new EvaluatedAccess(rules, caller, listener.limit(access, rules.settings()));
     }
 }

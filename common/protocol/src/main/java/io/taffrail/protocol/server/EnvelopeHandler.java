@@ -35,8 +35,8 @@ public final class EnvelopeHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var envelope = exchange.request(EnvelopeRequestData.class);
-        if (!isOfNode(exchange.access())) {
-            refuse(exchange, Errors.CLUSTER_AUTHORIZATION_FAILED);
+        if (!isFromNode(exchange.access())) {
+            reject(exchange, Errors.CLUSTER_AUTHORIZATION_FAILED);
             return;
         }
         RequestParser.Parsed inside;
@@ -45,28 +45,28 @@ public final class EnvelopeHandler implements ApiHandler {
             inside = parser.parse(Unpooled.wrappedBuffer(envelope.requestData()));
             caller = Envelope.caller(envelope);
         } catch (RuntimeException unreadable) {
-            refuse(exchange, Errors.INVALID_REQUEST);
+            reject(exchange, Errors.INVALID_REQUEST);
             return;
         }
         if (inside.api().key() == ApiKeys.ENVELOPE.id) {
-            refuse(exchange, Errors.INVALID_REQUEST);
+            reject(exchange, Errors.INVALID_REQUEST);
             return;
         }
         inside.handler()
                 .handle(
-                        exchange.opened(
+                        exchange.unwrapped(
                                 inside,
                                 caller,
-                                answer -> {
-                                    if (answer == null) {
-                                        refuse(exchange, Errors.INVALID_REQUEST);
+                                response -> {
+                                    if (response == null) {
+                                        reject(exchange, Errors.INVALID_REQUEST);
                                     } else {
                                         exchange.respond(
-                                                Envelope.around(
+                                                Envelope.wrap(
                                                         inside.api(),
                                                         inside.version(),
                                                         inside.correlationId(),
-                                                        answer));
+                                                        response));
                                     }
                                 }));
     }
@@ -75,14 +75,14 @@ public final class EnvelopeHandler implements ApiHandler {
      * Only nodes may forward an identity. If nodes do not authenticate, they cannot be
      * distinguished from other anonymous callers.
      */
-    private static boolean isOfNode(Access access) {
+    private static boolean isFromNode(Access access) {
         Caller caller = access.caller();
         return caller.isNode()
                 || caller.principal().equals(Principal.ANONYMOUS)
                         && access.allowsOnCluster(Operation.CLUSTER_ACTION);
     }
 
-    private static void refuse(Exchange exchange, Errors error) {
+    private static void reject(Exchange exchange, Errors error) {
         exchange.respond(new EnvelopeResponseData().setErrorCode(error.code()));
     }
 }

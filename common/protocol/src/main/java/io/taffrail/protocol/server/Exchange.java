@@ -5,7 +5,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.memory.WriteSource;
-import io.taffrail.protocol.errors.Refusal;
+import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.Requester;
 import java.net.InetSocketAddress;
@@ -38,15 +38,15 @@ public final class Exchange {
     private final int frameBytes;
     private final long receivedNs;
     private final long sentAfterNs;
-    private final @Nullable Consumer<@Nullable ApiMessage> taker;
+    private final @Nullable Consumer<@Nullable ApiMessage> responseHandler;
 
     /**
      * The client's permissions if a node forwarded the request; null for the connection's own
      * request.
      */
-    private final @Nullable Access ofClient;
+    private final @Nullable Access forwardedAccess;
 
-    private final AtomicBoolean answered = new AtomicBoolean();
+    private final AtomicBoolean responded = new AtomicBoolean();
 
     private final Shared shared;
     private volatile @Nullable Consumer<ApiMessage> observer;
@@ -103,8 +103,8 @@ public final class Exchange {
             ApiMessage request,
             ByteBuf frame,
             long receivedNs,
-            @Nullable Consumer<@Nullable ApiMessage> taker,
-            @Nullable Access ofClient,
+            @Nullable Consumer<@Nullable ApiMessage> responseHandler,
+            @Nullable Access forwardedAccess,
             Shared shared) {
         this.connection = connection;
         this.api = api;
@@ -116,19 +116,20 @@ public final class Exchange {
         this.frameBytes = frame.readableBytes();
         this.receivedNs = receivedNs;
         this.sentAfterNs = connection.sentAfterNs();
-        this.taker = taker;
-        this.ofClient = ofClient;
+        this.responseHandler = responseHandler;
+        this.forwardedAccess = forwardedAccess;
         this.shared = shared;
     }
 
     /**
      * A view of this exchange in another version. It may be created repeatedly until this exchange
      * is complete.
-     * @param taker receives the response on the event loop, or null for {@link #respondNothing},
-     * and uses it to complete this exchange
+     *
+     * @param responseHandler receives the response on the event loop, or null for {@link
+     *     #respondNothing}, and uses it to complete this exchange
      */
     public Exchange translated(
-            short toVersion, ApiMessage toRequest, Consumer<@Nullable ApiMessage> taker) {
+            short toVersion, ApiMessage toRequest, Consumer<@Nullable ApiMessage> responseHandler) {
         return new Exchange(
                 connection,
                 api,
@@ -138,18 +139,21 @@ public final class Exchange {
                 toRequest,
                 frame,
                 receivedNs,
-                taker,
-                ofClient,
+                responseHandler,
+                forwardedAccess,
                 shared);
     }
 
     /**
      * The exchange for the request inside this envelope.
+     *
      * @param caller gets all permissions, because the forwarding node has authorized the request
-     * @param taker receives the response, as in {@link #translated}
+     * @param responseHandler receives the response, as in {@link #translated}
      */
-    Exchange opened(
-            RequestParser.Parsed inside, Caller caller, Consumer<@Nullable ApiMessage> taker) {
+    Exchange unwrapped(
+            RequestParser.Parsed inside,
+            Caller caller,
+            Consumer<@Nullable ApiMessage> responseHandler) {
         return new Exchange(
                 connection,
                 inside.api(),
@@ -159,8 +163,8 @@ public final class Exchange {
                 inside.request(),
                 frame,
                 receivedNs,
-                taker,
-                Access.toEverything(caller),
+                responseHandler,
+                Access.unrestricted(caller),
                 shared);
     }
 
@@ -186,7 +190,7 @@ public final class Exchange {
      * permissions may be revoked in the meantime.
      */
     public Access access() {
-        return ofClient == null ? connection.access().now() : ofClient;
+        return forwardedAccess == null ? connection.access().current() : forwardedAccess;
     }
 
     /** The identity to forward when this request causes a request to another node. */
@@ -195,8 +199,8 @@ public final class Exchange {
     }
 
     /** The connection's authentication state. */
-    SignIn signIn() {
-        return connection.signIn();
+    ConnectionAuthenticator authenticator() {
+        return connection.authenticator();
     }
 
     public InetSocketAddress peer() {
@@ -241,7 +245,7 @@ public final class Exchange {
         }
         shared.isStalled = true;
         // The handler may still be running on the event loop.
-        connection.later(this::releaseFrame, 0);
+        connection.schedule(this::releaseFrame, 0);
         return true;
     }
 
@@ -307,7 +311,7 @@ public final class Exchange {
 
     /** Ends the wait of the earlier requests of this connection. On the event loop. */
     public void interruptEarlier() {
-        connection.unanswered().forEach(Exchange::interrupt);
+        connection.inFlight().forEach(Exchange::interrupt);
     }
 
     void interrupt() {
@@ -321,8 +325,10 @@ public final class Exchange {
     }
 
     /** Whether a node sends this request for itself. */
-    public boolean isOfNode() {
-        return ofClient == null ? connection.isInternal() : ofClient.caller().isNode();
+    public boolean isFromNode() {
+        return forwardedAccess == null
+                ? connection.isInternal()
+                : forwardedAccess.caller().isNode();
     }
 
     public RequestQuota quota() {
@@ -339,8 +345,8 @@ public final class Exchange {
     }
 
     /** Sets the response. It is sent after those of all earlier requests on the connection. */
-    public void respond(ApiMessage answer) {
-        finish(answer);
+    public void respond(ApiMessage response) {
+        finish(response);
     }
 
     /** Completes the request without a response, as for acks=0. */
@@ -351,19 +357,19 @@ public final class Exchange {
     /**
      * Responds, and closes the connection once the response is sent. Later requests are not read.
      */
-    public void respondLast(ApiMessage answer) {
+    public void respondLast(ApiMessage response) {
         shared.isLast = true;
-        finish(answer);
+        finish(response);
     }
 
     /** Records that the request was denied in whole or in part. Any thread. */
-    public void noteLack() {
-        connection.signIn().onLack(api);
+    public void recordDenial() {
+        connection.authenticator().onDenied(api);
     }
 
     /** Mutes the connection for that time, unless the request was forwarded by a node. */
     public void pauseReading(long ms) {
-        if (ms > 0 && ofClient == null) {
+        if (ms > 0 && forwardedAccess == null) {
             connection.onLoop(() -> connection.pause().begin(ms));
         }
     }
@@ -379,7 +385,7 @@ public final class Exchange {
             work.run();
         } catch (RuntimeException failure) {
             LOG.error("{} v{} failed", api.name(), version, failure);
-            refuse("the request could not be processed");
+            closeConnection("the request could not be processed");
         }
         quota.stop(startNs);
     }
@@ -392,7 +398,7 @@ public final class Exchange {
         LOG.info("rejecting {} from {}: {}", api.name(), peer(), error.getMessage());
         ApiMessage rejection =
                 ApiKeys.hasId(api.key())
-                        ? Refusal.of(ApiKeys.forId(api.key()), version, request, error)
+                        ? KafkaErrorResponse.of(ApiKeys.forId(api.key()), version, request, error)
                         : null;
         if (rejection == null) {
             throw error;
@@ -404,38 +410,38 @@ public final class Exchange {
      * Closes the connection, for a request that has no error response that the client would
      * understand.
      */
-    public void refuse(String why) {
-        connection.refuse(why);
+    public void closeConnection(String why) {
+        connection.reject(why);
     }
 
-    private void finish(@Nullable ApiMessage answer) {
-        if (!answered.compareAndSet(false, true)) {
+    private void finish(@Nullable ApiMessage result) {
+        if (!responded.compareAndSet(false, true)) {
             // A timeout and a completion may race; the first one wins.
             return;
         }
-        Consumer<ApiMessage> seeing = observer;
-        if (seeing != null && answer != null) {
-            seeing.accept(answer);
+        Consumer<ApiMessage> currentObserver = observer;
+        if (currentObserver != null && result != null) {
+            currentObserver.accept(result);
         }
-        Consumer<@Nullable ApiMessage> translator = taker;
+        Consumer<@Nullable ApiMessage> translator = responseHandler;
         if (translator != null) {
-            connection.onLoop(() -> handOver(answer, translator));
+            connection.onLoop(() -> handOver(result, translator));
             return;
         }
-        response = answer;
+        response = result;
         done = true;
-        connection.onLoop(connection::onAnswered);
+        connection.onLoop(connection::onResponseReady);
     }
 
-    private void handOver(@Nullable ApiMessage answer, Consumer<@Nullable ApiMessage> to) {
+    private void handOver(@Nullable ApiMessage response, Consumer<@Nullable ApiMessage> to) {
         if (!isConnected()) {
             return;
         }
         try {
-            to.accept(answer);
+            to.accept(response);
         } catch (RuntimeException failure) {
             LOG.error("cannot convert the response to {}", api.name(), failure);
-            refuse("a response could not be converted");
+            closeConnection("a response could not be converted");
         }
     }
 

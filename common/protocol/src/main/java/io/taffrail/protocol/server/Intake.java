@@ -30,7 +30,7 @@ final class Intake implements FrameReader.Gate {
      * The unread input of disconnected clients may total this multiple of the pool for socket
      * buffers.
      */
-    private static final int LEFT_INPUT_FACTOR = 4;
+    private static final int UNREAD_INPUT_FACTOR = 4;
 
     private final Connection connection;
     private final Channel channel;
@@ -113,10 +113,10 @@ final class Intake implements FrameReader.Gate {
     /** The client has closed its side. The connection stays until its complete writes have run. */
     void onInputEnded() {
         hasInputEnded = true;
-        connection.unanswered().forEach(Exchange::interrupt);
+        connection.inFlight().forEach(Exchange::interrupt);
         SharedPool buffers = memory.pool(Use.SOCKET_BUFFERS);
-        if (bufferedBytes > 0 && buffers.takenBytes() > LEFT_INPUT_FACTOR * buffers.bytesMax()) {
-            connection.refuse(
+        if (bufferedBytes > 0 && buffers.takenBytes() > UNREAD_INPUT_FACTOR * buffers.bytesMax()) {
+            connection.reject(
                     "it disconnected before its requests had memory, and too many others have, too: %d bytes of requests are discarded"
                             .formatted(bufferedBytes));
         } else {
@@ -163,7 +163,7 @@ final class Intake implements FrameReader.Gate {
                                     parser.parse(frame, heapBytesMax), heapBytesMax);
         } catch (MalformedFrame malformed) {
             dropHeld();
-            connection.refuse(malformed.getMessage());
+            connection.reject(malformed.getMessage());
             return;
         }
         // A producer with acks=0 may disconnect right after sending. Any other client retries.
@@ -171,10 +171,10 @@ final class Intake implements FrameReader.Gate {
                 (channel.isActive() && !hasInputEnded)
                         || parsed.request() instanceof ProduceRequestData produce
                                 && produce.acks() == 0;
-        if (!isWanted || connection.isEnding()) {
+        if (!isWanted || connection.isClosing()) {
             dropHeld();
             if (parsed.request() instanceof ProduceRequestData) {
-                connection.end();
+                connection.close();
             }
             return;
         }
@@ -213,7 +213,7 @@ final class Intake implements FrameReader.Gate {
     }
 
     private void onResponseRoom() {
-        connection.later(
+        connection.schedule(
                 () -> {
                     awaitsResponseRoom = false;
                     resume();

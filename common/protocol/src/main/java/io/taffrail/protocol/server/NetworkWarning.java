@@ -29,6 +29,7 @@ public final class NetworkWarning {
 
     /**
      * The warning to log for a listener.
+     *
      * @param listener its name, such as {@code KAFKA}
      * @param allows what any client that reaches it can do
      * @return null if only this machine can connect

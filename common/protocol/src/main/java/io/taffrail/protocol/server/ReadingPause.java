@@ -33,13 +33,13 @@ final class ReadingPause {
         }
         isOn = true;
         endNs = newEndNs;
-        connection.later(this::look, ms);
+        connection.schedule(this::resumeIfDue, ms);
     }
 
-    private void look() {
+    private void resumeIfDue() {
         long leftNs = endNs - clock.nanoTime();
         if (leftNs > 0) {
-            connection.later(this::look, 1 + leftNs / NS_PER_MS);
+            connection.schedule(this::resumeIfDue, 1 + leftNs / NS_PER_MS);
             return;
         }
         isOn = false;

@@ -16,10 +16,10 @@ public interface RequestObserver {
                 public void onDisconnected() {}
 
                 @Override
-                public void onAnswered(Api api, long tookNs) {}
+                public void onResponded(Api api, long tookNs) {}
 
                 @Override
-                public void onRefused() {}
+                public void onRejected() {}
             };
 
     void onConnected();
@@ -29,16 +29,16 @@ public interface RequestObserver {
     /**
      * @param tookNs from the last byte of the request to its response, including waiting
      */
-    void onAnswered(Api api, long tookNs);
+    void onResponded(Api api, long tookNs);
 
     /** A connection was closed because of its input or a limit. */
-    void onRefused();
+    void onRejected();
 
     /** A client failed authentication or did not use the required encryption. Any thread. */
-    default void onSignInRefused() {}
+    default void onAuthenticationFailed() {}
 
     /** A request was denied in whole or in part. Any thread. */
-    default void onLack() {}
+    default void onDenied() {}
 
     /** The completed requests of each API; empty if they are not measured. Any thread. */
     default List<BrokerStats.Requests> totals() {

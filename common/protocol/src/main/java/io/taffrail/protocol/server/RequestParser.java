@@ -23,14 +23,14 @@ final class RequestParser {
     /** A partition of a waiting fetch takes this much; other elements take less. */
     private static final int ELEMENT_BYTES = 512;
 
-    private static final int BATCHES_FROM = 3;
+    private static final int FIRST_VERSION_WITH_BATCHES = 3;
 
     private final ApiRouter router;
     private final int controlRequestBytesMax;
 
     /**
      * @param version the version of the response, which for ApiVersions may be lower than the
-     * requested one
+     *     requested one
      * @param heapBytes an estimate of the heap that the request and its response use
      */
     record Parsed(
@@ -107,7 +107,9 @@ final class RequestParser {
             var header = new RequestHeaderData(accessor, api.requestHeaderVersion(version));
             ApiMessage request = handler.read(api, accessor, version);
             // Message sets of old clients are converted on the heap.
-            boolean isCopied = !hasRecords || key == ApiKeys.PRODUCE.id && version < BATCHES_FROM;
+            boolean isCopied =
+                    !hasRecords
+                            || key == ApiKeys.PRODUCE.id && version < FIRST_VERSION_WITH_BATCHES;
             long heapBytes =
                     accessor.elements() * ELEMENT_BYTES
                             + (isCopied ? 2L * frame.readableBytes() : 0);

@@ -36,7 +36,7 @@ final class ResponseSizes {
     /** All settings of a new topic, on their way from the controller to the client. */
     private static final int CREATED_TOPIC_BYTES = 12 * 1024;
 
-    private static final int CREATED_SETTINGS_FROM = 5;
+    private static final int FIRST_VERSION_WITH_CONFIGS = 5;
 
     private ResponseSizes() {}
 
@@ -117,7 +117,7 @@ final class ResponseSizes {
 
     private static long forwardedBytes(Parsed parsed) {
         return parsed.request() instanceof CreateTopicsRequestData create
-                        && parsed.version() >= CREATED_SETTINGS_FROM
+                        && parsed.version() >= FIRST_VERSION_WITH_CONFIGS
                 ? (long) create.topics().size() * CREATED_TOPIC_BYTES
                 : 0;
     }

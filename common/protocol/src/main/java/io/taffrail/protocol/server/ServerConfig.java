@@ -7,15 +7,16 @@ import java.lang.management.ManagementFactory;
 
 /**
  * A listener's address and limits.
+ *
  * @param host the address to listen on
  * @param port the port; 0 picks a free one
  * @param ioThreads the number of event loops
  * @param requestBytesMax the maximum frame size of a Produce request (socket.request.max.bytes)
  * @param controlRequestBytesMax the maximum frame size of any other request. It is decoded onto the
- * heap, so the limit is lower with a small heap
+ *     heap, so the limit is lower with a small heap
  * @param connectionBytesMax the size of in-flight requests at which a connection is no longer read
  * @param connectionRequestsMax the number of in-flight requests at which a connection is no longer
- * read
+ *     read
  * @param memory the pools that requests and responses reserve from
  * @param connectionsMax the number of open connections at which only nodes can still connect
  * @param idleMsMax a connection without traffic for this long is closed
@@ -51,7 +52,7 @@ public record ServerConfig(
      * The maximum number of connections of a listener, derived from the heap size and the open file
      * limit.
      */
-    public static int roomForConnections() {
+    public static int defaultConnectionsMax() {
         long inFiles =
                 ManagementFactory.getOperatingSystemMXBean()
                                 instanceof UnixOperatingSystemMXBean unix
@@ -71,7 +72,7 @@ public record ServerConfig(
                 8 * 1024 * 1024,
                 256,
                 NodeMemory.OF_PROCESS,
-                roomForConnections(),
+                defaultConnectionsMax(),
                 600_000);
     }
 }

@@ -20,7 +20,7 @@ public final class SharedListener {
      * Registers handlers, which take precedence over those of the listener's own role. Call it
      * before the listener opens.
      */
-    public void bring(Collection<? extends ApiHandler> handlers) {
+    public void register(Collection<? extends ApiHandler> handlers) {
         if (opened.isDone()) {
             throw new IllegalStateException(
                     "the listener is already open: register handlers before the roles start");

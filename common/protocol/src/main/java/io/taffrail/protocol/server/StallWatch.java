@@ -34,15 +34,15 @@ final class StallWatch {
     private int waitingTicks;
     private int missingBytes;
     private List<Long> sent = List.of();
-    private final Patience sender = new Patience(SENDER_TICKS);
-    private final Patience reader = new Patience(READER_TICKS);
+    private final StallBudget sender = new StallBudget(SENDER_TICKS);
+    private final StallBudget reader = new StallBudget(READER_TICKS);
 
-    private static final class Patience {
+    private static final class StallBudget {
         private final int stalledMax;
         private int stalled;
         private int total;
 
-        Patience(int stalledMax) {
+        StallBudget(int stalledMax) {
             this.stalledMax = stalledMax;
         }
 
@@ -67,7 +67,7 @@ final class StallWatch {
     void start() {
         if (!isRunning) {
             isRunning = true;
-            connection.later(this::tick, TICK_MS);
+            connection.schedule(this::tick, TICK_MS);
         }
     }
 
@@ -78,7 +78,7 @@ final class StallWatch {
     private void tick() {
         isRunning = false;
         if (isSenderTooSlow()) {
-            connection.refuse(
+            connection.reject(
                     "its request of %d bytes is arriving too slowly, and other clients are waiting for that memory: send smaller requests, or increase TAFFRAIL_DIRECT_MEMORY"
                             .formatted(frame.frameBytes()));
             return;
@@ -86,13 +86,13 @@ final class StallWatch {
         List<Long> sentBefore = sent;
         sent = outbound.progress();
         if (reader.runsOut(!sent.equals(sentBefore), outbound.keepsOthersWaiting())) {
-            connection.refuse(
+            connection.reject(
                     "it is reading its responses too slowly, and other clients need their %d bytes of memory: fetch less at once, or increase TAFFRAIL_HEAP and TAFFRAIL_DIRECT_MEMORY"
                             .formatted(outbound.backlogBytes()));
             return;
         }
         boolean holdsMemory = false;
-        for (Exchange exchange : connection.unanswered()) {
+        for (Exchange exchange : connection.inFlight()) {
             Lease heap = exchange.leases().heap();
             holdsMemory |= heap.isPooled() || exchange.isPooledWrite();
             if (exchange.blocksOthers()) {

@@ -15,7 +15,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ListenerSecurity;
 import io.taffrail.protocol.wire.Encryption;
-import io.taffrail.protocol.wire.Transport;
+import io.taffrail.protocol.wire.NettyTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -36,11 +36,11 @@ import org.slf4j.LoggerFactory;
 public final class WireServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WireServer.class);
-    private static final long TELL_AGAIN_NS = 60_000_000_000L;
+    private static final long WARN_INTERVAL_NS = 60_000_000_000L;
     private static final int LISTEN_BACKLOG = 1024;
 
     /** The interval at which connections are checked for changed passwords, and closed. */
-    private static final long LOOK_MS = 1_000;
+    private static final long REVOCATION_CHECK_MS = 1_000;
 
     private final EventLoopGroup group;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -51,10 +51,10 @@ public final class WireServer implements AutoCloseable {
     private final RequestObserver observer;
     private final Supplier<AccessRules> access;
     private final Function<String, ListenerSecurity> security;
-    private final SignInNotices notices;
-    private final NodeRoom nodeRoom;
+    private final SecurityFailureLog notices;
+    private final NodeConnectionReserve nodeReserve;
 
-    private final AtomicLong toldOfTooManyNs = new AtomicLong();
+    private final AtomicLong warnedOfTooManyNs = new AtomicLong();
 
     /** In the order in which they were opened. */
     private final List<Channel> listeners = new CopyOnWriteArrayList<>();
@@ -70,21 +70,22 @@ public final class WireServer implements AutoCloseable {
             RequestObserver observer,
             Supplier<AccessRules> access,
             Function<String, ListenerSecurity> security) {
-        this.group = Transport.group(config.ioThreads(), "kafka-io");
+        this.group = NettyTransport.group(config.ioThreads(), "kafka-io");
 
         this.config = config;
         this.parser =
-                new RequestParser(router.add(SignInHandler.all()), config.controlRequestBytesMax());
+                new RequestParser(router.add(SaslHandler.all()), config.controlRequestBytesMax());
         this.clock = clock;
         this.observer = observer;
         this.access = access;
         this.security = security;
-        this.notices = new SignInNotices(clock, observer);
-        this.nodeRoom = new NodeRoom(config.connectionsMax(), observer);
+        this.notices = new SecurityFailureLog(clock, observer);
+        this.nodeReserve = new NodeConnectionReserve(config.connectionsMax(), observer);
     }
 
     /**
      * Starts a plaintext server without authorization.
+     *
      * @throws IOException if the address cannot be bound; the message names it
      */
     public static WireServer start(
@@ -107,7 +108,7 @@ public final class WireServer implements AutoCloseable {
     /**
      * @param access supplies the current access rules; called from any thread
      * @param security the security of each listener by name; the first listener is {@link
-     * Endpoint#KAFKA}
+     *     Endpoint#KAFKA}
      * @throws IOException if the address cannot be bound; the message names it
      */
     public static WireServer start(
@@ -125,17 +126,18 @@ public final class WireServer implements AutoCloseable {
 
     /**
      * Opens an additional listener with the same handlers. If that fails, all listeners are closed.
+     *
      * @param name the listener name that its requests carry, for handlers that return addresses
      * @param port 0 picks a free one
      * @return the bound port
      * @throws IOException if the address cannot be bound; the message names it
      */
     public int listen(String name, String host, int port) throws IOException {
-        ListenerSecurity asked = asked(name);
+        ListenerSecurity listenerSecurity = securityOf(name);
         var bootstrap =
                 new ServerBootstrap()
                         .group(group)
-                        .channel(Transport.serverChannel())
+                        .channel(NettyTransport.serverChannel())
                         .option(ChannelOption.SO_BACKLOG, LISTEN_BACKLOG)
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
@@ -147,7 +149,7 @@ public final class WireServer implements AutoCloseable {
                                 new ChannelInitializer<Channel>() {
                                     @Override
                                     protected void initChannel(Channel channel) {
-                                        accept(channel, name, asked);
+                                        accept(channel, name, listenerSecurity);
                                     }
                                 });
         var binding = bootstrap.bind(new InetSocketAddress(host, port)).awaitUninterruptibly();
@@ -162,20 +164,21 @@ public final class WireServer implements AutoCloseable {
         }
         listeners.add(binding.channel());
         int boundPort = portOf(binding.channel());
-        tellWhoGetsIn(name, host, boundPort, asked);
-        if (asked.protocol().hasPasswords() && !watchesPasswords) {
+        logExposure(name, host, boundPort, listenerSecurity);
+        if (listenerSecurity.protocol().usesSasl() && !watchesPasswords) {
             watchesPasswords = true;
-            endRevoked(asked, asked.users());
+            closeRevoked(listenerSecurity, listenerSecurity.users());
         }
         return boundPort;
     }
 
-    private void tellWhoGetsIn(String name, String host, int boundPort, ListenerSecurity asked) {
+    private void logExposure(
+            String name, String host, int boundPort, ListenerSecurity listenerSecurity) {
         AccessRules rules = access.get();
         String warning = NetworkWarning.of(name, host, boundPort, NetworkWarning.OF_KAFKA);
-        if (warning != null && asked.isOpen(rules)) {
+        if (warning != null && listenerSecurity.isOpen(rules)) {
             LOG.warn(warning);
-        } else if (asked.knowsClients() && !rules.settings().areAclsOn()) {
+        } else if (listenerSecurity.authenticatesClients() && !rules.settings().areAclsOn()) {
             LOG.info(
                     "listener {} authenticates clients, but every user has full access: set"
                             + " authorizer.class.name to enforce ACLs",
@@ -183,7 +186,7 @@ public final class WireServer implements AutoCloseable {
         }
     }
 
-    private ListenerSecurity asked(String name) {
+    private ListenerSecurity securityOf(String name) {
         try {
             return security.apply(name);
         } catch (RuntimeException e) {
@@ -193,17 +196,17 @@ public final class WireServer implements AutoCloseable {
     }
 
     /** Closes the connections of users who were deleted or whose passwords changed. */
-    private void endRevoked(ListenerSecurity asked, AccessImage before) {
+    private void closeRevoked(ListenerSecurity listenerSecurity, AccessImage before) {
         if (closing) {
             return;
         }
-        AccessImage users = asked.users();
+        AccessImage users = listenerSecurity.users();
         if (users != before) {
             int ended = 0;
             for (Channel channel : connections) {
                 Connection each = channel.pipeline().get(Connection.class);
-                if (each != null && each.signIn().isRevoked(users)) {
-                    each.onLoop(each::end);
+                if (each != null && each.authenticator().isRevoked(users)) {
+                    each.onLoop(each::close);
                     ended++;
                 }
             }
@@ -211,28 +214,31 @@ public final class WireServer implements AutoCloseable {
                 LOG.info("closed {} connections because their users' passwords changed", ended);
             }
         }
-        group.schedule(() -> endRevoked(asked, users), LOOK_MS, TimeUnit.MILLISECONDS);
+        group.schedule(
+                () -> closeRevoked(listenerSecurity, users),
+                REVOCATION_CHECK_MS,
+                TimeUnit.MILLISECONDS);
     }
 
     /**
      * @param waitMs records a connection from an address and returns its throttle time; if that is
-     * above 0, the connection is closed after that time, unless the peer is a node
+     *     above 0, the connection is closed after that time, unless the peer is a node
      */
     public void limitConnections(ToLongFunction<String> waitMs) {
         connectionWaitMs = waitMs;
     }
 
-    private void accept(Channel channel, String listener, ListenerSecurity asked) {
+    private void accept(Channel channel, String listener, ListenerSecurity listenerSecurity) {
         int excess = connections.size() - config.connectionsMax();
         long waitMs = connectionWaitMs.applyAsLong(hostOf(channel));
-        NodeRoom.Candidate candidate = null;
+        NodeConnectionReserve.Candidate candidate = null;
         if (excess >= 0) {
             warnOfTooMany();
         }
         if (excess >= 0 || waitMs > 0) {
-            candidate = nodeRoom.enter(channel, excess, waitMs);
+            candidate = nodeReserve.enter(channel, excess, waitMs);
             if (candidate == null) {
-                observer.onRefused();
+                observer.onRejected();
                 channel.close();
                 return;
             }
@@ -254,14 +260,17 @@ public final class WireServer implements AutoCloseable {
                         heldBytes,
                         clock,
                         observer,
-                        new ConnectionAccess(access, asked, asked.stranger(hostOf(channel))),
-                        asked,
+                        new ConnectionAccess(
+                                access,
+                                listenerSecurity,
+                                listenerSecurity.unauthenticatedCaller(hostOf(channel))),
+                        listenerSecurity,
                         notices,
                         candidate);
-        if (asked.protocol().isEncrypted() && asked.isTransition()) {
-            channel.pipeline().addLast(Encryption.whereWanted(asked::encrypting));
-        } else if (asked.protocol().isEncrypted()) {
-            channel.pipeline().addLast(Encryption.handlers(asked.encrypting()));
+        if (listenerSecurity.protocol().isEncrypted() && listenerSecurity.isTransition()) {
+            channel.pipeline().addLast(Encryption.detecting(listenerSecurity::newSslHandler));
+        } else if (listenerSecurity.protocol().isEncrypted()) {
+            channel.pipeline().addLast(Encryption.handlers(listenerSecurity.newSslHandler()));
         }
         channel.pipeline()
                 .addLast(new IdleStateHandler(0, 0, config.idleMsMax(), TimeUnit.MILLISECONDS))
@@ -279,9 +288,9 @@ public final class WireServer implements AutoCloseable {
     /** Logs at most once a minute, because rejected clients reconnect immediately. */
     private void warnOfTooMany() {
         long nowNs = clock.nanoTime();
-        long toldNs = toldOfTooManyNs.get();
-        boolean isNews = toldNs == 0 || nowNs - toldNs >= TELL_AGAIN_NS;
-        if (isNews && toldOfTooManyNs.compareAndSet(toldNs, nowNs)) {
+        long warnedNs = warnedOfTooManyNs.get();
+        boolean isDue = warnedNs == 0 || nowNs - warnedNs >= WARN_INTERVAL_NS;
+        if (isDue && warnedOfTooManyNs.compareAndSet(warnedNs, nowNs)) {
             LOG.warn(
                     "rejecting new Kafka client connections: the limit of {} is reached; close connections, add"
                             + " nodes, or increase the heap (TAFFRAIL_HEAP) and the open file limit (ulimit -n)",

@@ -7,6 +7,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /**
  * One API of the protocol: the factories of its messages and the header version for each of its
  * versions.
+ *
  * @param key the API key in the request header
  * @param requestHeader request version to header version (1, or 2 when flexible)
  * @param responseHeader request version to response header version (0, or 1 when flexible)

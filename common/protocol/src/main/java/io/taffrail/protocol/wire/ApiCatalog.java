@@ -28,10 +28,10 @@ public final class ApiCatalog {
     public static final short HISTORY = 20_002;
 
     /** The replication progress of one partition. */
-    public static final short PARTITION_STANDING = 20_003;
+    public static final short PARTITION_STATUS = 20_003;
 
     /** The writes that a broker currently rejects. */
-    public static final short REFUSED_WRITES = 20_004;
+    public static final short REJECTED_WRITES = 20_004;
 
     /** The latest rebalances of the groups that a gateway coordinates. */
     public static final short GROUP_REBALANCES = 20_005;
@@ -116,16 +116,16 @@ public final class ApiCatalog {
         add(apis, HISTORY, "History", HistoryRequest::new, HistoryResponse::new);
         add(
                 apis,
-                PARTITION_STANDING,
+                PARTITION_STATUS,
                 "PartitionStanding",
-                PartitionStandingRequest::new,
-                PartitionStandingResponse::new);
+                PartitionStatusRequest::new,
+                PartitionStatusResponse::new);
         add(
                 apis,
-                REFUSED_WRITES,
+                REJECTED_WRITES,
                 "RefusedWrites",
-                RefusedWritesRequest::new,
-                RefusedWritesResponse::new);
+                RejectedWritesRequest::new,
+                RejectedWritesResponse::new);
         add(
                 apis,
                 GROUP_REBALANCES,

@@ -6,21 +6,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The condition under which a leader appends a batch: either its key or the whole log has no newer
  * record than the sender has seen.
+ *
  * @param key the record's key, which neither side modifies; empty if the condition is on the whole
- * log
+ *     log
  * @param lastOffset the offset of the key's latest record known to the sender; -1 for none
  * @param searchedTo the sender has read everything before this offset
  * @param isRepeated whether an earlier attempt with the same batch may have been appended
- * @param isOfWholeLog whether the log must end at {@code searchedTo}, regardless of keys
+ * @param isOnWholeLog whether the log must end at {@code searchedTo}, regardless of keys
  * @param topicId the id of the topic that the sender has read; null accepts any topic with that
- * name
+ *     name
  */
 public record AppendCondition(
         byte[] key,
         long lastOffset,
         long searchedTo,
         boolean isRepeated,
-        boolean isOfWholeLog,
+        boolean isOnWholeLog,
         @Nullable UUID topicId) {
 
     /** The key has no newer record. */
@@ -35,11 +36,11 @@ public record AppendCondition(
 
     /** The same condition, for a retry. */
     public AppendCondition repeated() {
-        return new AppendCondition(key, lastOffset, searchedTo, true, isOfWholeLog, topicId);
+        return new AppendCondition(key, lastOffset, searchedTo, true, isOnWholeLog, topicId);
     }
 
     /** The same condition, which a recreated topic does not meet. */
     public AppendCondition inTopic(UUID id) {
-        return new AppendCondition(key, lastOffset, searchedTo, isRepeated, isOfWholeLog, id);
+        return new AppendCondition(key, lastOffset, searchedTo, isRepeated, isOnWholeLog, id);
     }
 }

@@ -65,7 +65,7 @@ public final class AppendIfRequest extends FieldMessage {
         out.number(condition.lastOffset());
         out.number(condition.searchedTo());
         out.bool(condition.isRepeated());
-        out.bool(condition.isOfWholeLog());
+        out.bool(condition.isOnWholeLog());
         out.bytes(batch);
         if (condition.topicId() != null) {
             out.uuid(condition.topicId());

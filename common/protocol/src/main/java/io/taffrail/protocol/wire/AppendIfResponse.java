@@ -14,11 +14,11 @@ public final class AppendIfResponse extends FieldMessage {
 
     private static final int APPENDED = 0;
     private static final int CHANGED = 1;
-    private static final int LOOK_AGAIN = 2;
+    private static final int READ_AGAIN = 2;
 
     private short errorCode;
     private @Nullable String message;
-    private AppendOutcome outcome = new AppendOutcome.LookAgain();
+    private AppendOutcome outcome = new AppendOutcome.ReadAgain();
 
     public AppendIfResponse() {
         super(ApiCatalog.APPEND_IF);
@@ -36,7 +36,7 @@ public final class AppendIfResponse extends FieldMessage {
     }
 
     public static AppendIfResponse error(short code, String message) {
-        return new AppendIfResponse(code, message, new AppendOutcome.LookAgain());
+        return new AppendIfResponse(code, message, new AppendOutcome.ReadAgain());
     }
 
     public short errorCode() {
@@ -59,12 +59,12 @@ public final class AppendIfResponse extends FieldMessage {
             case AppendOutcome.Appended(long offset, long logAppendTimeMs) ->
                     write(out, APPENDED, offset, logAppendTimeMs);
             case AppendOutcome.Changed(long offset) -> write(out, CHANGED, offset, -1);
-            case AppendOutcome.LookAgain() -> write(out, LOOK_AGAIN, -1, -1);
+            case AppendOutcome.ReadAgain() -> write(out, READ_AGAIN, -1, -1);
         }
     }
 
-    private static void write(FieldWriter out, int what, long offset, long timeMs) {
-        out.number(what);
+    private static void write(FieldWriter out, int outcomeCode, long offset, long timeMs) {
+        out.number(outcomeCode);
         out.number(offset);
         out.number(timeMs);
     }
@@ -73,14 +73,14 @@ public final class AppendIfResponse extends FieldMessage {
     void read(FieldReader in) {
         errorCode = (short) in.integer();
         message = in.nullableText();
-        int what = in.integer();
+        int outcomeCode = in.integer();
         long offset = in.number();
         long timeMs = in.number();
         outcome =
-                switch (what) {
+                switch (outcomeCode) {
                     case APPENDED -> new AppendOutcome.Appended(offset, timeMs);
                     case CHANGED -> new AppendOutcome.Changed(offset);
-                    default -> new AppendOutcome.LookAgain();
+                    default -> new AppendOutcome.ReadAgain();
                 };
     }
 

@@ -5,16 +5,18 @@ public sealed interface AppendOutcome {
 
     /**
      * The batch is in the log of all in-sync replicas.
+     *
      * @param offset the offset of its first record; -1 for a duplicate whose offset is no longer
-     * known
+     *     known
      * @param logAppendTimeMs the log append time, or -1 if the batch kept its own timestamps
      */
     record Appended(long offset, long logAppendTimeMs) implements AppendOutcome {}
 
     /**
      * The key, or the whole log, has a newer record. Nothing was appended.
+     *
      * @param offset the offset of the key's newest record; the log end offset if the condition is
-     * on the whole log
+     *     on the whole log
      */
     record Changed(long offset) implements AppendOutcome {}
 
@@ -22,5 +24,5 @@ public sealed interface AppendOutcome {
      * The sender must read again: too much was appended since its read, or the log has lost records
      * that it saw. Nothing was appended.
      */
-    record LookAgain() implements AppendOutcome {}
+    record ReadAgain() implements AppendOutcome {}
 }

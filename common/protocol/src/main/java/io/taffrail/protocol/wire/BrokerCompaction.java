@@ -5,12 +5,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's compaction status since it started.
+ *
  * @param threads the configured number of cleaner threads; 0 if the broker does not compact
  * @param deadThreads how many of them have died
  * @param runs completed compactions
  * @param failures failed compactions
  * @param logs the logs of the requested topic; without a topic, the logs that currently cannot be
- * compacted
+ *     compacted
  */
 public record BrokerCompaction(
         int threads, int deadThreads, long runs, long failures, List<Log> logs) {
@@ -20,6 +21,7 @@ public record BrokerCompaction(
 
     /**
      * The compaction progress of one log.
+     *
      * @param cleanOffset everything before it has been compacted at least once
      * @param cleanBytes the size of the closed segments that are compacted
      * @param dirtyBytes the size of the closed segments that are not

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerCountersRequest extends FieldMessage {
 
-    private long knownStamp = BrokerCounters.NOTHING;
+    private long knownStamp = BrokerCounters.NO_STAMP;
     private @Nullable String topic;
 
     public BrokerCountersRequest() {

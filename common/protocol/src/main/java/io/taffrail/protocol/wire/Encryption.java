@@ -29,40 +29,40 @@ public final class Encryption {
     private static final byte ALERT = 21;
 
     /** Limits the wait for close_notify to be flushed to a peer that is not reading. */
-    private static final long FAREWELL_MS_MAX = 500;
+    private static final long CLOSE_NOTIFY_TIMEOUT_MS = 500;
 
     /** Smaller than a chunk, so that the next chunk is read only when the previous one is sent. */
-    private static final WriteBufferWaterMark ONE_PIECE =
+    private static final WriteBufferWaterMark ONE_CHUNK =
             new WriteBufferWaterMark(8 * 1024, 16 * 1024);
 
     private Encryption() {}
 
     /** The handlers that precede all others in the pipeline, in this order. */
-    public static ChannelHandler[] handlers(SslHandler encrypting) {
-        encrypting.setCloseNotifyFlushTimeoutMillis(FAREWELL_MS_MAX);
-        return new ChannelHandler[] {encrypting, new ChunkedWriteHandler(), new FilesInPieces()};
+    public static ChannelHandler[] handlers(SslHandler sslHandler) {
+        sslHandler.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_TIMEOUT_MS);
+        return new ChannelHandler[] {sslHandler, new ChunkedWriteHandler(), new FileChunker()};
     }
 
     /** For a listener that accepts both TLS and plaintext: detects TLS from the first byte. */
-    public static ChannelHandler whereWanted(Supplier<SslHandler> encrypting) {
-        return new FirstByte(encrypting);
+    public static ChannelHandler detecting(Supplier<SslHandler> sslHandler) {
+        return new TlsDetector(sslHandler);
     }
 
     /** Whether the bytes that were read as a frame length are the start of a TLS record. */
-    static boolean isSeenIn(int length) {
+    static boolean looksLikeTls(int length) {
         int first = length >>> 24;
         return first == HANDSHAKE || first == ALERT;
     }
 
     /** Replaces file regions with chunks that can be encrypted. */
-    private static final class FilesInPieces extends ChannelOutboundHandlerAdapter {
+    private static final class FileChunker extends ChannelOutboundHandlerAdapter {
 
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
             if (message instanceof SharedFileRegion region) {
-                context.channel().config().setWriteBufferWaterMark(ONE_PIECE);
+                context.channel().config().setWriteBufferWaterMark(ONE_CHUNK);
                 context.write(
-                        new FilePieces(
+                        new FileRegionChunks(
                                 region,
                                 NodeMemory.OF_PROCESS.pool(NodeMemory.Use.ENCRYPTED_RECORDS)),
                         promise);
@@ -72,18 +72,18 @@ public final class Encryption {
         }
     }
 
-    private static final class FirstByte extends ByteToMessageDecoder {
+    private static final class TlsDetector extends ByteToMessageDecoder {
 
-        private final Supplier<SslHandler> encrypting;
+        private final Supplier<SslHandler> sslHandler;
 
-        FirstByte(Supplier<SslHandler> encrypting) {
-            this.encrypting = encrypting;
+        TlsDetector(Supplier<SslHandler> sslHandler) {
+            this.sslHandler = sslHandler;
         }
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
             if (in.getByte(in.readerIndex()) == HANDSHAKE) {
-                for (ChannelHandler each : List.of(handlers(encrypting.get())).reversed()) {
+                for (ChannelHandler each : List.of(handlers(sslHandler.get())).reversed()) {
                     context.pipeline().addAfter(context.name(), null, each);
                 }
             }

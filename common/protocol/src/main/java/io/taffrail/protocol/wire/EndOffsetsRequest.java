@@ -32,7 +32,7 @@ public final class EndOffsetsRequest extends FieldMessage {
         out.list(
                 ended,
                 each -> {
-                    out.number(each.shard());
+                    out.number(each.coordinatorPartition());
                     out.number(each.producerId());
                     out.number(each.producerEpoch());
                     out.bool(each.isEpochBumped());

@@ -2,12 +2,13 @@ package io.taffrail.protocol.wire;
 
 /**
  * The outcome of a transaction, for the offsets that it committed in one coordinator partition.
- * @param shard the partition of {@code __consumer_offsets}
+ *
+ * @param coordinatorPartition the partition of {@code __consumer_offsets}
  * @param isEpochBumped whether the epoch is newer than that of all of the transaction's writes
  * @param startMs identifies the transaction within its producer epoch
  */
 public record EndedOffsets(
-        int shard,
+        int coordinatorPartition,
         long producerId,
         short producerEpoch,
         boolean isEpochBumped,
@@ -18,6 +19,11 @@ public record EndedOffsets(
 
     EndedOffsets startedAt(long timeMs) {
         return new EndedOffsets(
-                shard, producerId, producerEpoch, isEpochBumped, isCommitted, timeMs);
+                coordinatorPartition,
+                producerId,
+                producerEpoch,
+                isEpochBumped,
+                isCommitted,
+                timeMs);
     }
 }

@@ -35,7 +35,7 @@ public final class Envelope {
 
     private Envelope() {}
 
-    public static EnvelopeRequestData around(
+    public static EnvelopeRequestData wrap(
             Api api, short version, ApiMessage request, Requester requester) {
         var header =
                 new RequestHeaderData()
@@ -74,6 +74,7 @@ public final class Envelope {
 
     /**
      * The client that sent the enclosed request.
+     *
      * @throws RuntimeException if the principal is missing or malformed
      */
     public static Caller caller(EnvelopeRequestData envelope) {
@@ -104,28 +105,29 @@ public final class Envelope {
         }
     }
 
-    public static EnvelopeResponseData around(
-            Api api, short version, int correlationId, ApiMessage answer) {
+    public static EnvelopeResponseData wrap(
+            Api api, short version, int correlationId, ApiMessage response) {
         var header = new ResponseHeaderData().setCorrelationId(correlationId);
         return new EnvelopeResponseData()
                 .setResponseData(
                         RequestUtils.serialize(
-                                header, api.responseHeaderVersion(version), answer, version));
+                                header, api.responseHeaderVersion(version), response, version));
     }
 
     /**
      * The enclosed response.
+     *
      * @throws RuntimeException with the envelope's error, if there is no response
      */
-    public static ApiMessage answer(EnvelopeResponseData envelope, Api api, short version) {
+    public static ApiMessage unwrap(EnvelopeResponseData envelope, Api api, short version) {
         Errors error = Errors.forCode(envelope.errorCode());
         if (error != Errors.NONE) {
             throw error.exception();
         }
         var in = new ByteBufferAccessor(envelope.responseData());
         new ResponseHeaderData(in, api.responseHeaderVersion(version));
-        ApiMessage answer = api.newResponse().get();
-        answer.read(in, version);
-        return answer;
+        ApiMessage response = api.newResponse().get();
+        response.read(in, version);
+        return response;
     }
 }

@@ -40,7 +40,7 @@ public final class FollowMetadataResponse implements ApiMessage {
 
     /**
      * @param appliedIndex the index of the last entry, or the requested index if there are no
-     * entries
+     *     entries
      */
     public static FollowMetadataResponse ofEntries(long appliedIndex, List<MetadataEntry> entries) {
         var out = new ByteArrayOutputStream();

@@ -70,6 +70,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
 
         /**
          * Called when the reader has consumed all input that it can.
+         *
          * @param bufferedBytes the memory of the input that waits behind the gate
          */
         default void onIdle(boolean isStopped, int bufferedBytes) {}
@@ -88,7 +89,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     private @Nullable ByteBuf frame;
     private boolean isAdmitted;
     private boolean isReading;
-    private boolean isOver;
+    private boolean isClosed;
 
     public FrameReader(int frameBytesMin, int frameBytesMax) {
         this(frameBytesMin, frameBytesMax, Gate.OPEN);
@@ -101,7 +102,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     }
 
     /** Sets the size limits of the frames that begin from now on. On the event loop. */
-    public void bound(int bytesMin, int bytesMax) {
+    public void setSizeLimits(int bytesMin, int bytesMax) {
         frameBytesMin = bytesMin;
         frameBytesMax = bytesMax;
     }
@@ -138,18 +139,18 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         try {
             do {
                 ByteBuf in = input.isEmpty() ? Unpooled.EMPTY_BUFFER : input.element();
-                isStopped = isOver || !readSome(present, in);
+                isStopped = isClosed || !readSome(present, in);
                 if (!input.isEmpty() && !in.isReadable()) {
                     input.remove().release();
                 }
             } while (!isStopped && !input.isEmpty());
         } catch (MalformedFrame malformed) {
-            isOver = true;
+            isClosed = true;
             present.fireExceptionCaught(malformed);
         } finally {
             isReading = false;
         }
-        if (isOver) {
+        if (isClosed) {
             discard();
         }
         int bufferedBytes = 0;
@@ -228,7 +229,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
 
     private void checkLength() {
         if (length < frameBytesMin || length > frameBytesMax) {
-            if (Encryption.isSeenIn(length)) {
+            if (Encryption.looksLikeTls(length)) {
                 throw new MalformedFrame(
                         "the peer uses TLS, but this connection is plaintext: set the same security protocol on both"
                                 + " sides");
@@ -258,7 +259,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     }
 
     private void discard() {
-        isOver = true;
+        isClosed = true;
         while (!input.isEmpty()) {
             input.remove().release();
         }

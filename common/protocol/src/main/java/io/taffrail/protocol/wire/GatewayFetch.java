@@ -1,8 +1,8 @@
 package io.taffrail.protocol.wire;
 
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -36,11 +36,11 @@ public record GatewayFetch(long lockMs) {
         return null;
     }
 
-    public @Nullable Rejected objection() {
+    public @Nullable Rejection rejection() {
         return lockMs == QueueCommand.BY_SETTING
                         || (lockMs > 0 && lockMs <= ShareConfigs.LOCK_MS_MAX)
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.INVALID_REQUEST,
                         "a lock duration of %d ms is out of range: use 1 to %d"
                                 .formatted(lockMs, ShareConfigs.LOCK_MS_MAX));

@@ -2,6 +2,7 @@ package io.taffrail.protocol.wire;
 
 /**
  * A group's rebalances in the last 20 minutes, as seen by its coordinator.
+ *
  * @param timeouts how many of them were caused by a member's timeout
  * @param sinceMs when the first began, in epoch milliseconds
  * @param lastMs when the last began

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One entry of the cluster's history, as returned by the controllers.
+ *
  * @param id increases over time
  * @param resourceName such as {@code orders-0} or {@code 2}
  * @param reason the reason as recorded in the metadata, or null

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A query of the cluster's history. It selects the newest matching entries, newest first.
+ *
  * @param beforeId only entries with a smaller id; {@link Long#MAX_VALUE} for all
  * @param afterId only entries with a larger id; -1 for all
  * @param limit the maximum number of entries

@@ -53,7 +53,7 @@ public final class KeyedWriteResponse extends FieldMessage {
         out.number(errorCode);
         out.nullableText(message);
         out.bool(outcome.isRepeated());
-        out.bytes(outcome.places());
+        out.bytes(outcome.positions());
     }
 
     @Override

@@ -1,16 +1,17 @@
 package io.taffrail.protocol.wire;
 
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One action on a group's progress in partitions of one topic. It needs no session.
+ *
  * @param millis the delay of a release, or the lock duration of a renewal; {@link #BY_SETTING} uses
- * the group's setting
+ *     the group's setting
  * @param reason the reason for a rejection, for the dead letter
  */
 public record QueueCommand(
@@ -69,18 +70,18 @@ public record QueueCommand(
     }
 
     /** Why the duration or the reason is invalid, or null. */
-    public @Nullable Rejected objection() {
+    public @Nullable Rejection rejection() {
         long min = action == Action.RENEW ? 1 : 0;
         long max = action == Action.RENEW ? ShareConfigs.LOCK_MS_MAX : ShareConfigs.DELAY_MS_MAX;
         if (millis != BY_SETTING && (millis < min || millis > max)) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_REQUEST,
                     "a duration of %d ms is out of range: use %d to %d"
                             .formatted(millis, min, max));
         }
         return reason == null || reason.length() <= REASON_LENGTH_MAX
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.INVALID_REQUEST,
                         "the reason has %d characters, but the limit is %d: shorten it"
                                 .formatted(reason.length(), REASON_LENGTH_MAX));

@@ -1,7 +1,7 @@
 package io.taffrail.protocol.wire;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
  * @param counts the result of DESCRIBE
  */
 public record QueueResult(
-        @Nullable Rejected error, boolean isUnchanged, @Nullable QueueCounts counts) {
+        @Nullable Rejection error, boolean isUnchanged, @Nullable QueueCounts counts) {
 
     public static final QueueResult DONE = new QueueResult(null, false, null);
     public static final QueueResult UNCHANGED = new QueueResult(null, true, null);
 
-    public static QueueResult failed(Rejected error) {
+    public static QueueResult failed(Rejection error) {
         return new QueueResult(error, false, null);
     }
 
     public static QueueResult failed(ErrorCode reason, String message) {
-        return failed(new Rejected(reason, message));
+        return failed(new Rejection(reason, message));
     }
 
-    public static @Nullable Rejected firstError(List<QueueResult> results) {
+    public static @Nullable Rejection firstError(List<QueueResult> results) {
         return results.stream()
                 .map(QueueResult::error)
                 .filter(Objects::nonNull)
@@ -55,15 +55,15 @@ public record QueueResult(
         return new QueueResult(readError(in), in.bool(), in.bool() ? QueueCounts.read(in) : null);
     }
 
-    static void writeError(FieldWriter out, @Nullable Rejected error) {
+    static void writeError(FieldWriter out, @Nullable Rejection error) {
         out.number(error == null ? 0 : ErrorTable.code(error.reason()));
         if (error != null) {
             out.text(error.message());
         }
     }
 
-    static @Nullable Rejected readError(FieldReader in) {
+    static @Nullable Rejection readError(FieldReader in) {
         ErrorCode reason = ErrorTable.rejection((short) in.integer());
-        return reason == null ? null : new Rejected(reason, in.text());
+        return reason == null ? null : new Rejection(reason, in.text());
     }
 }

@@ -1,16 +1,16 @@
 package io.taffrail.protocol.wire;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /**
  * @param state for a load, the stored state; empty if there is none
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record QueueStateResult(@Nullable Rejected error, byte[] state) {
+public record QueueStateResult(@Nullable Rejection error, byte[] state) {
 
     public static QueueStateResult failed(ErrorCode reason, String message) {
-        return new QueueStateResult(new Rejected(reason, message), new byte[0]);
+        return new QueueStateResult(new Rejection(reason, message), new byte[0]);
     }
 }

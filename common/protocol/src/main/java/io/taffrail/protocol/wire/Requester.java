@@ -4,6 +4,7 @@ import io.taffrail.kernel.access.Caller;
 
 /**
  * The client on whose behalf a node forwards a request.
+ *
  * @param clientId the client's id, or empty
  */
 public record Requester(Caller caller, String clientId) {

@@ -34,7 +34,7 @@ class ApiRulesTest {
      * APIs that no listener serves: transactions, streams groups, and those that only Kafka's
      * brokers send.
      */
-    private static final Set<ApiKeys> UNANSWERED =
+    private static final Set<ApiKeys> PENDING =
             EnumSet.of(
                     ApiKeys.LEADER_AND_ISR,
                     ApiKeys.STOP_REPLICA,
@@ -74,7 +74,7 @@ class ApiRulesTest {
         List<String> open =
                 ApiCatalog.all().stream()
                         .filter(api -> ApiRules.find(api.key()) == null)
-                        .filter(api -> !isUnanswered(api))
+                        .filter(api -> !isPending(api))
                         .map(Api::name)
                         .toList();
 
@@ -83,24 +83,24 @@ class ApiRulesTest {
 
     @Test
     void strayLogsAreListedWithDescribeAndChangedWithAlter() {
-        var viewer = Rights.of(Rights.onCluster(Operation.DESCRIBE));
-        var operator = Rights.of(Rights.onCluster(Operation.ALTER));
+        var viewer = Permissions.of(Permissions.onCluster(Operation.DESCRIBE));
+        var operator = Permissions.of(Permissions.onCluster(Operation.ALTER));
 
         for (var read : List.of(StrayLogsRequest.count(), StrayLogsRequest.list())) {
-            assertThat(Guard.allows(Rights.of(), MetadataImage.EMPTY, read)).isFalse();
-            assertThat(Guard.allows(viewer, MetadataImage.EMPTY, read)).isTrue();
+            assertThat(ApiAuthorizer.allows(Permissions.of(), MetadataImage.EMPTY, read)).isFalse();
+            assertThat(ApiAuthorizer.allows(viewer, MetadataImage.EMPTY, read)).isTrue();
         }
         for (var change :
                 List.of(
                         StrayLogsRequest.remove("/a"),
                         StrayLogsRequest.adopt("/a", new UUID(0, 1), 0))) {
-            assertThat(Guard.allows(viewer, MetadataImage.EMPTY, change)).isFalse();
-            assertThat(Guard.allows(operator, MetadataImage.EMPTY, change)).isTrue();
+            assertThat(ApiAuthorizer.allows(viewer, MetadataImage.EMPTY, change)).isFalse();
+            assertThat(ApiAuthorizer.allows(operator, MetadataImage.EMPTY, change)).isTrue();
         }
     }
 
-    private static boolean isUnanswered(Api api) {
-        return ApiKeys.hasId(api.key()) && UNANSWERED.contains(ApiKeys.forId(api.key()));
+    private static boolean isPending(Api api) {
+        return ApiKeys.hasId(api.key()) && PENDING.contains(ApiKeys.forId(api.key()));
     }
 
     @Test
@@ -118,7 +118,7 @@ class ApiRulesTest {
                     }
                 };
 
-        assertThatThrownBy(() -> Guard.before(List.of(unruled), () -> MetadataImage.EMPTY))
+        assertThatThrownBy(() -> ApiAuthorizer.wrap(List.of(unruled), () -> MetadataImage.EMPTY))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("StreamsGroupHeartbeat")
                 .hasMessageContaining("ApiRules");
@@ -127,33 +127,35 @@ class ApiRulesTest {
     @ParameterizedTest
     @MethodSource("io.taffrail.protocol.access.RuledRequests#all")
     void aRequestIsRejectedIfOnePermissionIsMissing(RuledRequests.Row row) {
-        for (int missing = 0; missing < row.rights().length; missing++) {
-            String[] others = others(row.rights(), missing);
+        for (int missing = 0; missing < row.permissions().length; missing++) {
+            String[] others = others(row.permissions(), missing);
 
-            Answers answers = Answers.to(row.request().get(), row.version(), Rights.of(others));
+            Responses responses =
+                    Responses.to(row.request().get(), row.version(), Permissions.of(others));
 
             Errors denial =
-                    row.rights()[missing].contains(" GROUP ")
+                    row.permissions()[missing].contains(" GROUP ")
                             ? GROUP_AUTHORIZATION_FAILED
                             : row.denial();
-            assertThat(answers.errors()).as("with %s", List.of(others)).containsKey(denial);
+            assertThat(responses.errors()).as("with %s", List.of(others)).containsKey(denial);
         }
     }
 
-    private static String[] others(String[] rights, int missing) {
-        return Stream.of(rights)
-                .filter(right -> !right.equals(rights[missing]))
+    private static String[] others(String[] permissions, int missing) {
+        return Stream.of(permissions)
+                .filter(right -> !right.equals(permissions[missing]))
                 .toArray(String[]::new);
     }
 
     @ParameterizedTest
     @MethodSource("io.taffrail.protocol.access.RuledRequests#all")
     void anAuthorizedRequestIsPassedOnUnchanged(RuledRequests.Row row) {
-        Answers answers = Answers.to(row.request().get(), row.version(), Rights.of(row.rights()));
+        Responses responses =
+                Responses.to(row.request().get(), row.version(), Permissions.of(row.permissions()));
 
-        assertThat(answers.asked()).isEqualTo(row.request().get());
-        assertThat(answers.answer())
-                .isEqualTo(ApiKeys.forId(answers.answer().apiKey()).messageType.newResponse());
+        assertThat(responses.requested()).isEqualTo(row.request().get());
+        assertThat(responses.response())
+                .isEqualTo(ApiKeys.forId(responses.response().apiKey()).messageType.newResponse());
     }
 
     @Test
@@ -166,7 +168,7 @@ class ApiRulesTest {
                         ApiKeys.DESCRIBE_CLUSTER)) {
             ApiMessage request = api.messageType.newRequest();
 
-            assertThat(Answers.to(request, api.latestVersion(), Rights.of()).asked())
+            assertThat(Responses.to(request, api.latestVersion(), Permissions.of()).requested())
                     .isEqualTo(request);
         }
     }

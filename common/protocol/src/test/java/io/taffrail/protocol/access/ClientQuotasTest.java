@@ -90,7 +90,8 @@ class ClientQuotasTest {
         assertThat(count("alice", "app", CONTROLLER_MUTATION_RATE, 22)).isZero();
         assertThat(count("alice", "app", CONTROLLER_MUTATION_RATE, 10)).isEqualTo(5_000);
         nowMs += 4_000;
-        assertThat(quotas.waitMs("alice", "app", CONTROLLER_MUTATION_RATE, nowMs)).isEqualTo(1_000);
+        assertThat(quotas.throttleMs("alice", "app", CONTROLLER_MUTATION_RATE, nowMs))
+                .isEqualTo(1_000);
         assertThat(count("alice", "app", CONTROLLER_MUTATION_RATE, -10)).as("given back").isZero();
     }
 

@@ -1,6 +1,6 @@
 package io.taffrail.protocol.access;
 
-import static io.taffrail.protocol.access.Rights.onCluster;
+import static io.taffrail.protocol.access.Permissions.onCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.access.Operation;
@@ -104,22 +104,25 @@ class HiddenTest {
         var shop = new OffsetFetchResponseGroup().setGroupId("shop");
         var request =
                 new OffsetFetchRequestData()
-                        .setGroups(List.of(asked("shop", "secrets"), asked("hidden", "orders")));
+                        .setGroups(
+                                List.of(
+                                        requested("shop", "secrets"),
+                                        requested("hidden", "orders")));
 
-        Answers answers =
-                Answers.to(
+        Responses responses =
+                Responses.to(
                         request,
                         8,
-                        Rights.of("READ GROUP shop", "READ TOPIC orders"),
+                        Permissions.of("READ GROUP shop", "READ TOPIC orders"),
                         MetadataImage.EMPTY,
                         new OffsetFetchResponseData().setGroups(List.of(shop)));
 
-        assertThat(answers.errors())
+        assertThat(responses.errors())
                 .containsEntry(Errors.TOPIC_AUTHORIZATION_FAILED, 1)
                 .containsEntry(Errors.GROUP_AUTHORIZATION_FAILED, 1);
     }
 
-    private static OffsetFetchRequestGroup asked(String group, String topic) {
+    private static OffsetFetchRequestGroup requested(String group, String topic) {
         return new OffsetFetchRequestGroup()
                 .setGroupId(group)
                 .setTopics(
@@ -137,7 +140,7 @@ class HiddenTest {
                 .isZero();
     }
 
-    private static short described(String... rights) {
+    private static short described(String... permissions) {
         var member =
                 new Member()
                         .setAssignment(
@@ -156,7 +159,7 @@ class HiddenTest {
                                                 .setGroupId("shop")
                                                 .setMembers(List.of(member))));
         var request = new ConsumerGroupDescribeRequestData().setGroupIds(List.of("shop"));
-        var seen = (ConsumerGroupDescribeResponseData) seen(request, 0, all, rights);
+        var seen = (ConsumerGroupDescribeResponseData) seen(request, 0, all, permissions);
         return seen.groups().getFirst().errorCode();
     }
 
@@ -169,17 +172,18 @@ class HiddenTest {
                 .isEqualTo(3);
     }
 
-    private static CreatableTopicResult created(String... rights) {
+    private static CreatableTopicResult created(String... permissions) {
         var all = new CreateTopicsResponseData();
         all.topics().add(new CreatableTopicResult().setName("orders").setNumPartitions(3));
         var seen =
                 (CreateTopicsResponseData)
-                        seen(Requests.createTopics(List.of("orders")), 7, all, rights);
+                        seen(Requests.createTopics(List.of("orders")), 7, all, permissions);
         return seen.topics().find("orders");
     }
 
     private static ApiMessage seen(
-            ApiMessage request, int version, ApiMessage all, String... rights) {
-        return Answers.to(request, version, Rights.of(rights), MetadataImage.EMPTY, all).answer();
+            ApiMessage request, int version, ApiMessage all, String... permissions) {
+        return Responses.to(request, version, Permissions.of(permissions), MetadataImage.EMPTY, all)
+                .response();
     }
 }

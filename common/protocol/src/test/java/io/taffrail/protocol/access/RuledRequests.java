@@ -6,7 +6,7 @@ import static io.taffrail.kernel.access.Operation.CLUSTER_ACTION;
 import static io.taffrail.kernel.access.Operation.DESCRIBE;
 import static io.taffrail.kernel.access.Operation.DESCRIBE_CONFIGS;
 import static io.taffrail.kernel.access.Operation.IDEMPOTENT_WRITE;
-import static io.taffrail.protocol.access.Rights.onCluster;
+import static io.taffrail.protocol.access.Permissions.onCluster;
 import static org.apache.kafka.common.protocol.Errors.CLUSTER_AUTHORIZATION_FAILED;
 import static org.apache.kafka.common.protocol.Errors.GROUP_AUTHORIZATION_FAILED;
 import static org.apache.kafka.common.protocol.Errors.TOPIC_AUTHORIZATION_FAILED;
@@ -70,7 +70,7 @@ final class RuledRequests {
     /**
      * @param denial the error if one of its permissions is missing
      */
-    record Row(int version, Supplier<ApiMessage> request, Errors denial, String... rights) {
+    record Row(int version, Supplier<ApiMessage> request, Errors denial, String... permissions) {
 
         @Override
         public String toString() {
@@ -79,8 +79,8 @@ final class RuledRequests {
     }
 
     private static Row row(
-            int version, Supplier<ApiMessage> request, Errors denial, String... rights) {
-        return new Row(version, request, denial, rights);
+            int version, Supplier<ApiMessage> request, Errors denial, String... permissions) {
+        return new Row(version, request, denial, permissions);
     }
 
     private static Row cluster(int version, Supplier<ApiMessage> request, String right) {

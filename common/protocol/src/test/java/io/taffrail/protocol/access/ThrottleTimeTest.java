@@ -14,11 +14,11 @@ class ThrottleTimeTest {
     @EnumSource
     void aResponseWithAThrottleTimeCanBeWrittenInEveryVersion(ApiKeys api) {
         for (short version : api.allVersions()) {
-            ApiMessage answer = api.messageType.newResponse();
+            ApiMessage response = api.messageType.newResponse();
 
-            ThrottleTime.set(answer, 50);
+            ThrottleTime.set(response, 50);
 
-            assertThatCode(() -> MessageUtil.toByteBufferAccessor(answer, version))
+            assertThatCode(() -> MessageUtil.toByteBufferAccessor(response, version))
                     .as("%s v%d", api, version)
                     .doesNotThrowAnyException();
         }

@@ -34,24 +34,24 @@ class FindCoordinatorHandlerTest {
     @Test
     void aGroupsCoordinatorIsTheGatewayThatOwnsItsPartition() {
         String group = "billing";
-        int owner = 1000 + CoordinatorShards.shardOf(group, SHARDS) % 2;
+        int owner = 1000 + CoordinatorPartitioner.partitionOf(group, SHARDS) % 2;
 
-        FindCoordinatorResponseData answer = ask(ONE_KEY, CoordinatorShards.GROUP, group);
+        FindCoordinatorResponseData response = ask(ONE_KEY, CoordinatorPartitioner.GROUP, group);
 
-        assertThat(answer.errorCode()).isZero();
-        assertThat(answer.nodeId()).isEqualTo(owner);
-        assertThat(answer.host()).isEqualTo("host-" + owner);
-        assertThat(answer.port()).isEqualTo(9094);
+        assertThat(response.errorCode()).isZero();
+        assertThat(response.nodeId()).isEqualTo(owner);
+        assertThat(response.host()).isEqualTo("host-" + owner);
+        assertThat(response.port()).isEqualTo(9094);
     }
 
     @Test
     void eachOfSeveralKeysGetsItsOwnResult() {
-        List<Coordinator> answers =
-                ask(SEVERAL_KEYS, CoordinatorShards.GROUP, "a", "", "b").coordinators();
+        List<Coordinator> responses =
+                ask(SEVERAL_KEYS, CoordinatorPartitioner.GROUP, "a", "", "b").coordinators();
 
-        assertThat(answers).extracting(Coordinator::key).containsExactly("a", "", "b");
-        assertThat(answers)
-                .extracting(answer -> Errors.forCode(answer.errorCode()))
+        assertThat(responses).extracting(Coordinator::key).containsExactly("a", "", "b");
+        assertThat(responses)
+                .extracting(response -> Errors.forCode(response.errorCode()))
                 .containsExactly(Errors.NONE, Errors.INVALID_GROUP_ID, Errors.NONE);
     }
 
@@ -62,47 +62,50 @@ class FindCoordinatorHandlerTest {
                         .evolve(new NodeRegistered(node(1, "host-1000")), 9)
                         .evolve(new NodeRegistered(node(2, "host-1001")), 10);
 
-        FindCoordinatorResponseData answer =
-                FindCoordinatorHandler.answer(
+        FindCoordinatorResponseData response =
+                FindCoordinatorHandler.buildResponse(
                         ONE_KEY,
-                        request(ONE_KEY, CoordinatorShards.GROUP, "a"),
+                        request(ONE_KEY, CoordinatorPartitioner.GROUP, "a"),
                         image,
                         Endpoint.KAFKA);
 
-        assertThat(answer.nodeId()).as("the only nodes that clients know").isIn(1, 2);
+        assertThat(response.nodeId()).as("the only nodes that clients know").isIn(1, 2);
     }
 
     @Test
     void anUnsupportedKeyTypeIsRejectedPermanently() {
-        Coordinator answer =
-                ask(SEVERAL_KEYS, CoordinatorShards.SHARE, "x").coordinators().getFirst();
+        Coordinator response =
+                ask(SEVERAL_KEYS, CoordinatorPartitioner.SHARE, "x").coordinators().getFirst();
 
-        assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(answer.errorMessage()).contains("there is no share coordinator");
+        assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
+        assertThat(response.errorMessage()).contains("there is no share coordinator");
     }
 
     @Test
     void transactionsRequireTheirFeatureLevel() {
-        FindCoordinatorResponseData answer = ask(ONE_KEY, CoordinatorShards.TRANSACTION, "x");
+        FindCoordinatorResponseData response =
+                ask(ONE_KEY, CoordinatorPartitioner.TRANSACTION, "x");
 
-        assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(answer.errorMessage()).contains("kafka-features upgrade");
+        assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
+        assertThat(response.errorMessage()).contains("kafka-features upgrade");
     }
 
     @Test
     void librdkafkaGetsAFatalErrorForAnUnsupportedTransactionCoordinator() {
-        FindCoordinatorResponseData answer = ask((short) 2, CoordinatorShards.TRANSACTION, "x");
+        FindCoordinatorResponseData response =
+                ask((short) 2, CoordinatorPartitioner.TRANSACTION, "x");
 
-        assertThat(Errors.forCode(answer.errorCode()))
+        assertThat(Errors.forCode(response.errorCode()))
                 .isEqualTo(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-        assertThat(answer.errorMessage()).contains("kafka-features upgrade");
+        assertThat(response.errorMessage()).contains("kafka-features upgrade");
     }
 
     @Test
     void successHasTheSameMessageAsInKafka() {
-        assertThat(ask((short) 2, CoordinatorShards.GROUP, "a").errorMessage()).isEqualTo("NONE");
-        assertThat(ask((short) 0, CoordinatorShards.GROUP, "a").errorMessage()).isEmpty();
-        assertThat(ask(SEVERAL_KEYS, CoordinatorShards.GROUP, "a").coordinators().getFirst())
+        assertThat(ask((short) 2, CoordinatorPartitioner.GROUP, "a").errorMessage())
+                .isEqualTo("NONE");
+        assertThat(ask((short) 0, CoordinatorPartitioner.GROUP, "a").errorMessage()).isEmpty();
+        assertThat(ask(SEVERAL_KEYS, CoordinatorPartitioner.GROUP, "a").coordinators().getFirst())
                 .extracting(Coordinator::errorMessage)
                 .isEqualTo("");
     }
@@ -116,21 +119,21 @@ class FindCoordinatorHandlerTest {
     @Test
     void withoutTheTopicOrAnOwnerNoCoordinatorIsAvailable() {
         for (MetadataImage image : List.of(MetadataImage.EMPTY, image(false))) {
-            FindCoordinatorResponseData answer =
-                    FindCoordinatorHandler.answer(
+            FindCoordinatorResponseData response =
+                    FindCoordinatorHandler.buildResponse(
                             ONE_KEY,
-                            request(ONE_KEY, CoordinatorShards.GROUP, "a"),
+                            request(ONE_KEY, CoordinatorPartitioner.GROUP, "a"),
                             image,
                             Endpoint.KAFKA);
 
-            assertThat(Errors.forCode(answer.errorCode()))
+            assertThat(Errors.forCode(response.errorCode()))
                     .isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
-            assertThat(answer.nodeId()).isEqualTo(-1);
+            assertThat(response.nodeId()).isEqualTo(-1);
         }
     }
 
     private static FindCoordinatorResponseData ask(short version, byte kind, String... keys) {
-        return FindCoordinatorHandler.answer(
+        return FindCoordinatorHandler.buildResponse(
                 version, request(version, kind, keys), image(true), Endpoint.KAFKA);
     }
 

@@ -53,8 +53,8 @@ class ListenersTest {
     void aNodeIsListedOnlyForItsOwnListeners() {
         NodeImage second = image.node(2);
 
-        assertThat(Listeners.shown(image, second, Endpoint.KAFKA)).isNotNull();
-        assertThat(Listeners.shown(image, second, HOST)).isNull();
+        assertThat(Listeners.advertised(image, second, Endpoint.KAFKA)).isNotNull();
+        assertThat(Listeners.advertised(image, second, HOST)).isNull();
     }
 
     @Test

@@ -24,8 +24,8 @@ class NotCoordinatorHandlerTest {
     void aMemberGetsNotCoordinator() {
         var join = new JoinGroupRequestData().setGroupId("billing").setProtocolType("consumer");
         for (short version = 0; version <= 9; version++) {
-            var answer = NotCoordinatorHandler.refusal(ApiKeys.JOIN_GROUP, version, join);
-            assertThat(((JoinGroupResponseData) answer).errorCode()).isEqualTo(CODE);
+            var response = NotCoordinatorHandler.errorResponse(ApiKeys.JOIN_GROUP, version, join);
+            assertThat(((JoinGroupResponseData) response).errorCode()).isEqualTo(CODE);
         }
     }
 
@@ -42,10 +42,11 @@ class NotCoordinatorHandlerTest {
                                                         List.of(
                                                                 new OffsetCommitRequestPartition()
                                                                         .setPartitionIndex(3)))));
-        var answer =
+        var response =
                 (OffsetCommitResponseData)
-                        NotCoordinatorHandler.refusal(ApiKeys.OFFSET_COMMIT, (short) 2, commit);
-        var partition = answer.topics().getFirst().partitions().getFirst();
+                        NotCoordinatorHandler.errorResponse(
+                                ApiKeys.OFFSET_COMMIT, (short) 2, commit);
+        var partition = response.topics().getFirst().partitions().getFirst();
         assertThat(partition.partitionIndex()).isEqualTo(3);
         assertThat(partition.errorCode()).isEqualTo(CODE);
     }
@@ -53,10 +54,11 @@ class NotCoordinatorHandlerTest {
     @Test
     void everyGroupOfADescribeRequestIsRejected() {
         var describe = new DescribeGroupsRequestData().setGroups(List.of("billing", "audit"));
-        var answer =
+        var response =
                 (DescribeGroupsResponseData)
-                        NotCoordinatorHandler.refusal(ApiKeys.DESCRIBE_GROUPS, (short) 5, describe);
-        assertThat(answer.groups())
+                        NotCoordinatorHandler.errorResponse(
+                                ApiKeys.DESCRIBE_GROUPS, (short) 5, describe);
+        assertThat(response.groups())
                 .extracting(group -> group.groupId() + " " + group.errorCode())
                 .containsExactly("billing " + CODE, "audit " + CODE);
     }
@@ -69,7 +71,7 @@ class NotCoordinatorHandlerTest {
                     version <= handler.range().max();
                     version++) {
                 var empty = api.messageType.newRequest();
-                assertThat(NotCoordinatorHandler.refusal(api, version, empty))
+                assertThat(NotCoordinatorHandler.errorResponse(api, version, empty))
                         .as(api + " " + version)
                         .isNotNull();
             }

@@ -24,17 +24,18 @@ class NotLeaderHandlerTest {
 
     @Test
     void everyPartitionOfAProduceIsRejected() {
-        var answer =
+        var response =
                 (ProduceResponseData)
-                        NotLeaderHandler.refusal(ApiKeys.PRODUCE, (short) 9, produce((short) -1));
-        var partition = answer.responses().iterator().next().partitionResponses().getFirst();
+                        NotLeaderHandler.errorResponse(
+                                ApiKeys.PRODUCE, (short) 9, produce((short) -1));
+        var partition = response.responses().iterator().next().partitionResponses().getFirst();
         assertThat(partition.index()).isEqualTo(3);
         assertThat(partition.errorCode()).isEqualTo(CODE);
     }
 
     @Test
     void aProduceWithoutAcksGetsNoResponse() {
-        assertThat(NotLeaderHandler.refusal(ApiKeys.PRODUCE, (short) 9, produce((short) 0)))
+        assertThat(NotLeaderHandler.errorResponse(ApiKeys.PRODUCE, (short) 9, produce((short) 0)))
                 .isNull();
     }
 
@@ -50,8 +51,9 @@ class NotLeaderHandlerTest {
                                                         List.of(
                                                                 new FetchPartition()
                                                                         .setPartition(3)))));
-        var answer = (FetchResponseData) NotLeaderHandler.refusal(ApiKeys.FETCH, (short) 4, fetch);
-        assertThat(answer.responses().getFirst().partitions().getFirst().errorCode())
+        var response =
+                (FetchResponseData) NotLeaderHandler.errorResponse(ApiKeys.FETCH, (short) 4, fetch);
+        assertThat(response.responses().getFirst().partitions().getFirst().errorCode())
                 .isEqualTo(CODE);
     }
 
@@ -66,7 +68,7 @@ class NotLeaderHandlerTest {
                         api == ApiKeys.PRODUCE
                                 ? new ProduceRequestData().setAcks((short) 1)
                                 : api.messageType.newRequest();
-                assertThat(NotLeaderHandler.refusal(api, version, request))
+                assertThat(NotLeaderHandler.errorResponse(api, version, request))
                         .as(api + " " + version)
                         .isNotNull();
             }

@@ -60,16 +60,16 @@ class NodeClientTest {
     void concurrentRequestsGetTheirOwnResponses() throws Exception {
         try (WireServer server = serverOf(0, 2)) {
             var address = new NodeAddress("127.0.0.1", server.port());
-            List<CompletableFuture<DescribeClusterResponseData>> answers = new ArrayList<>();
+            List<CompletableFuture<DescribeClusterResponseData>> responses = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
-                answers.add(
+                responses.add(
                         client.send(
                                 address,
                                 new DescribeClusterRequestData(),
                                 DescribeClusterResponseData.class));
             }
             for (int i = 0; i < 500; i++) {
-                assertThat(answers.get(i).get(10, TimeUnit.SECONDS).controllerId()).isEqualTo(i);
+                assertThat(responses.get(i).get(10, TimeUnit.SECONDS).controllerId()).isEqualTo(i);
             }
         }
     }
@@ -88,7 +88,7 @@ class NodeClientTest {
                     .withThrowableThat()
                     .withCauseInstanceOf(NodeUnavailable.class)
                     .withMessageContaining("because this node is shutting down");
-            assertThat(client.sendUnanswered(address, 0, new ProduceRequestData(), 1_000))
+            assertThat(client.sendOneWay(address, 0, new ProduceRequestData(), 1_000))
                     .isCompletedExceptionally();
         }
     }
@@ -123,7 +123,7 @@ class NodeClientTest {
     }
 
     @Test
-    void aRefusedConnectionFailsImmediatelyAndCanBeRetried() throws Exception {
+    void aRejectedConnectionFailsImmediatelyAndCanBeRetried() throws Exception {
         int port = freePort();
         var address = new NodeAddress("127.0.0.1", port);
         assertThatThrownBy(() -> ask(address)).hasCauseInstanceOf(NodeUnavailable.class);
@@ -180,20 +180,19 @@ class NodeClientTest {
         try (WireServer server = server(produceHandler(acksSeen))) {
             var address = new NodeAddress("127.0.0.1", server.port());
             for (int i = 0; i < 3; i++) {
-                client.sendUnanswered(address, 0, produce((short) 0), 10_000)
-                        .get(10, TimeUnit.SECONDS);
+                client.sendOneWay(address, 0, produce((short) 0), 10_000).get(10, TimeUnit.SECONDS);
             }
-            var answer =
+            var response =
                     client.send(address, 0, produce((short) 1), 10_000, ProduceResponseData.class);
-            assertThat(answer.get(10, TimeUnit.SECONDS).throttleTimeMs()).isEqualTo(7);
+            assertThat(response.get(10, TimeUnit.SECONDS).throttleTimeMs()).isEqualTo(7);
             assertThat(acksSeen).containsExactly((short) 0, (short) 0, (short) 0, (short) 1);
         }
     }
 
     @Test
-    void aRequestWithoutAResponseFailsIfTheConnectionIsRefused() throws Exception {
+    void aRequestWithoutAResponseFailsIfTheConnectionIsRejected() throws Exception {
         var address = new NodeAddress("127.0.0.1", freePort());
-        var written = client.sendUnanswered(address, 0, produce((short) 0), 10_000);
+        var written = client.sendOneWay(address, 0, produce((short) 0), 10_000);
         assertThatThrownBy(() -> written.get(10, TimeUnit.SECONDS))
                 .hasCauseInstanceOf(NodeUnavailable.class);
     }

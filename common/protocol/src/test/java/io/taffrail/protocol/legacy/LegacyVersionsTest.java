@@ -55,7 +55,7 @@ class LegacyVersionsTest {
     private static final int FETCH = 1;
     private static final int CREATE_TOPICS = 19;
 
-    private final BlockingQueue<ApiMessage> asked = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ApiMessage> requested = new LinkedBlockingQueue<>();
     private final List<Long> fetchOffsets = new ArrayList<>();
     private final ByteBuffer marker = batch(10, new BatchWriter(NONE, 1 << 20).control());
     private final ByteBuffer batch = batch(11, new BatchWriter(NONE, 1 << 20));
@@ -67,12 +67,12 @@ class LegacyVersionsTest {
     private final class Handler implements ApiHandler {
         private final ApiKeys api;
         private final int min;
-        private final UnaryOperator<ApiMessage> answers;
+        private final UnaryOperator<ApiMessage> responses;
 
-        Handler(ApiKeys api, int min, UnaryOperator<ApiMessage> answers) {
+        Handler(ApiKeys api, int min, UnaryOperator<ApiMessage> responses) {
             this.api = api;
             this.min = min;
-            this.answers = answers;
+            this.responses = responses;
         }
 
         @Override
@@ -84,11 +84,11 @@ class LegacyVersionsTest {
         public void handle(Exchange exchange) {
             assertThat((int) exchange.version()).isEqualTo(min);
             var request = exchange.request(ApiMessage.class);
-            asked.add(request);
+            requested.add(request);
             if (request instanceof ProduceRequestData produce && produce.acks() == 0) {
                 exchange.respondNothing();
             } else {
-                exchange.respond(answers.apply(request));
+                exchange.respond(responses.apply(request));
             }
         }
     }
@@ -104,7 +104,7 @@ class LegacyVersionsTest {
         server =
                 WireServer.start(
                         ServerConfig.on("127.0.0.1", 0),
-                        new ApiRouter().add(LegacyVersions.before(handlers, clock)),
+                        new ApiRouter().add(LegacyVersions.wrap(handlers, clock)),
                         clock,
                         RequestObserver.NONE);
     }
@@ -124,16 +124,17 @@ class LegacyVersionsTest {
     private static ApiMessage produced(ApiMessage request) {
         var response = new ProduceResponseData().setThrottleTimeMs(7);
         for (var topic : ((ProduceRequestData) request).topicData()) {
-            var answers = new TopicProduceResponse().setName(topic.name());
+            var responses = new TopicProduceResponse().setName(topic.name());
             for (var data : topic.partitionData()) {
-                answers.partitionResponses()
+                responses
+                        .partitionResponses()
                         .add(
                                 new PartitionProduceResponse()
                                         .setIndex(data.index())
                                         .setBaseOffset(42)
                                         .setLogAppendTimeMs(1234));
             }
-            response.responses().add(answers);
+            response.responses().add(responses);
         }
         return response;
     }
@@ -205,22 +206,22 @@ class LegacyVersionsTest {
     void producedSetsArriveAsBatches(int version) throws Exception {
         try (var client = new OldClient(server.port())) {
             produce(client, version, -1, set());
-            ByteBuffer answer = client.receive();
-            assertThat(answer.getInt()).isEqualTo(1);
-            assertThat(text(answer)).isEqualTo("t");
-            assertThat(answer.getInt()).isEqualTo(1);
-            assertThat(answer.getInt()).isZero();
-            assertThat(answer.getShort()).isZero();
-            assertThat(answer.getLong()).isEqualTo(42);
+            ByteBuffer response = client.receive();
+            assertThat(response.getInt()).isEqualTo(1);
+            assertThat(text(response)).isEqualTo("t");
+            assertThat(response.getInt()).isEqualTo(1);
+            assertThat(response.getInt()).isZero();
+            assertThat(response.getShort()).isZero();
+            assertThat(response.getLong()).isEqualTo(42);
             if (version >= 2) {
-                assertThat(answer.getLong()).isEqualTo(1234);
+                assertThat(response.getLong()).isEqualTo(1234);
             }
             if (version >= 1) {
-                assertThat(answer.getInt()).isEqualTo(7);
+                assertThat(response.getInt()).isEqualTo(7);
             }
-            assertThat(answer.hasRemaining()).isFalse();
+            assertThat(response.hasRemaining()).isFalse();
         }
-        var request = (ProduceRequestData) asked.take();
+        var request = (ProduceRequestData) requested.take();
         assertThat(request.transactionalId()).isNull();
         assertThat((int) request.acks()).isEqualTo(-1);
         assertThat(request.timeoutMs()).isEqualTo(1_000);
@@ -236,16 +237,16 @@ class LegacyVersionsTest {
         corrupt.put(20, (byte) (corrupt.get(20) ^ 1));
         try (var client = new OldClient(server.port())) {
             produce(client, 0, 1, set(), corrupt);
-            ByteBuffer answer = client.receive();
-            assertThat(answer.getInt()).isEqualTo(1);
-            assertThat(text(answer)).isEqualTo("t");
-            assertThat(answer.getInt()).isEqualTo(2);
-            assertThat(answer.getInt()).isZero();
-            assertThat(answer.getShort()).isZero();
-            assertThat(answer.getLong()).isEqualTo(42);
-            assertThat(answer.getInt()).isEqualTo(1);
-            assertThat((int) answer.getShort()).isEqualTo(2);
-            assertThat(answer.getLong()).isEqualTo(-1);
+            ByteBuffer response = client.receive();
+            assertThat(response.getInt()).isEqualTo(1);
+            assertThat(text(response)).isEqualTo("t");
+            assertThat(response.getInt()).isEqualTo(2);
+            assertThat(response.getInt()).isZero();
+            assertThat(response.getShort()).isZero();
+            assertThat(response.getLong()).isEqualTo(42);
+            assertThat(response.getInt()).isEqualTo(1);
+            assertThat((int) response.getShort()).isEqualTo(2);
+            assertThat(response.getLong()).isEqualTo(-1);
         }
     }
 
@@ -253,7 +254,7 @@ class LegacyVersionsTest {
     void acks0GetsNoResponseAndACorruptSetClosesTheConnection() throws Exception {
         try (var client = new OldClient(server.port())) {
             produce(client, 2, 0, set());
-            asked.take();
+            requested.take();
             fetch(client, 2, 11);
             assertThat(client.receive().getInt()).as("throttle time of the fetch").isEqualTo(7);
             produce(client, 2, 0, set().putInt(12, 0));
@@ -285,13 +286,13 @@ class LegacyVersionsTest {
     void fetchedBatchesArriveAsMessages(int version) throws Exception {
         try (var client = new OldClient(server.port())) {
             fetch(client, version, 11);
-            ByteBuffer answer = client.receive();
-            var records = MemoryRecords.readableRecords(records(answer, version, 0));
+            ByteBuffer response = client.receive();
+            var records = MemoryRecords.readableRecords(records(response, version, 0));
             var batch = records.batches().iterator().next();
             assertThat((int) batch.magic()).isEqualTo(version < 2 ? 0 : 1);
             assertThat(batch.lastOffset()).isEqualTo(11);
         }
-        var request = (FetchRequestData) asked.take();
+        var request = (FetchRequestData) requested.take();
         assertThat(request.maxWaitMs()).isEqualTo(500);
         assertThat(request.minBytes()).isEqualTo(1);
         assertThat(request.maxBytes()).isEqualTo(version >= 3 ? 1 << 20 : 8 << 20);
@@ -327,18 +328,18 @@ class LegacyVersionsTest {
         }
     }
 
-    private static ByteBuffer records(ByteBuffer answer, int version, int error) {
+    private static ByteBuffer records(ByteBuffer response, int version, int error) {
         if (version >= 1) {
-            assertThat(answer.getInt()).isEqualTo(7);
+            assertThat(response.getInt()).isEqualTo(7);
         }
-        assertThat(answer.getInt()).isEqualTo(1);
-        assertThat(text(answer)).isEqualTo("t");
-        assertThat(answer.getInt()).isEqualTo(1);
-        assertThat(answer.getInt()).isEqualTo(3);
-        assertThat((int) answer.getShort()).isEqualTo(error);
-        assertThat(answer.getLong()).isEqualTo(12);
-        assertThat(answer.getInt()).isEqualTo(answer.remaining());
-        return answer.slice();
+        assertThat(response.getInt()).isEqualTo(1);
+        assertThat(text(response)).isEqualTo("t");
+        assertThat(response.getInt()).isEqualTo(1);
+        assertThat(response.getInt()).isEqualTo(3);
+        assertThat((int) response.getShort()).isEqualTo(error);
+        assertThat(response.getLong()).isEqualTo(12);
+        assertThat(response.getInt()).isEqualTo(response.remaining());
+        return response.slice();
     }
 
     @ParameterizedTest
@@ -360,15 +361,15 @@ class LegacyVersionsTest {
                             out.writeByte(1);
                         }
                     });
-            ByteBuffer answer = client.receive();
-            assertThat(answer.getInt()).isEqualTo(1);
-            assertThat(text(answer)).isEqualTo("t");
-            assertThat((int) answer.getShort()).isEqualTo(36);
+            ByteBuffer response = client.receive();
+            assertThat(response.getInt()).isEqualTo(1);
+            assertThat(text(response)).isEqualTo("t");
+            assertThat((int) response.getShort()).isEqualTo(36);
             if (version >= 1) {
-                assertThat(text(answer)).isEqualTo("is there");
+                assertThat(text(response)).isEqualTo("is there");
             }
-            assertThat(answer.hasRemaining()).isFalse();
-            var request = (CreateTopicsRequestData) asked.take();
+            assertThat(response.hasRemaining()).isFalse();
+            var request = (CreateTopicsRequestData) requested.take();
             assertThat(request.topics().iterator().next().numPartitions()).isEqualTo(6);
             assertThat(request.validateOnly()).isEqualTo(version >= 1);
         }

@@ -47,11 +47,11 @@ final class OldClient implements AutoCloseable {
     ByteBuffer receive() throws IOException {
         byte[] body = new byte[in.readInt()];
         in.readFully(body);
-        ByteBuffer answer = ByteBuffer.wrap(body);
-        if (answer.getInt() != CORRELATION_ID) {
+        ByteBuffer response = ByteBuffer.wrap(body);
+        if (response.getInt() != CORRELATION_ID) {
             throw new IOException("the answer is to another request");
         }
-        return answer;
+        return response;
     }
 
     boolean isClosedByPeer() throws IOException {

@@ -195,8 +195,8 @@ class MessageSetTest {
             }
             try {
                 toBatch(ByteBuffer.wrap(bytes));
-            } catch (CorruptBatchException refused) {
-                assertThat(refused).hasMessageNotContaining("null");
+            } catch (CorruptBatchException rejected) {
+                assertThat(rejected).hasMessageNotContaining("null");
             }
         }
     }

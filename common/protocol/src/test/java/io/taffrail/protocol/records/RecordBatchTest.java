@@ -182,7 +182,7 @@ class RecordBatchTest {
         byte[] whole = batch(compression, 20).array();
         int size = batch(compression, 20).limit();
         var random = new Random(1);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 3000; i++) {
             byte[] bytes = java.util.Arrays.copyOf(whole, size);
             for (int hits = 1 + random.nextInt(4); hits > 0; hits--) {
@@ -194,9 +194,9 @@ class RecordBatchTest {
             try {
                 read(ByteBuffer.wrap(bytes), 0);
             } catch (CorruptBatchException e) {
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 }

@@ -22,23 +22,23 @@ class PasswordsTest {
         AccessImage users = with("alice", Passwords.credential(mechanism, "čaj, prosím"));
 
         for (int time = 0; time < 2; time++) {
-            assertThat(passwords.isRight(users, "alice", "čaj, prosím")).isTrue();
-            assertThat(passwords.isRight(users, "alice", "caj, prosim")).isFalse();
-            assertThat(passwords.isRight(users, "alice", "")).isFalse();
-            assertThat(passwords.isRight(users, "bob", "čaj, prosím")).isFalse();
+            assertThat(passwords.isCorrect(users, "alice", "čaj, prosím")).isTrue();
+            assertThat(passwords.isCorrect(users, "alice", "caj, prosim")).isFalse();
+            assertThat(passwords.isCorrect(users, "alice", "")).isFalse();
+            assertThat(passwords.isCorrect(users, "bob", "čaj, prosím")).isFalse();
         }
     }
 
     @Test
     void anOldPasswordIsRejectedImmediately() {
         AccessImage before = with("alice", Passwords.credential(MECHANISM, "old"));
-        assertThat(passwords.isRight(before, "alice", "old")).isTrue();
+        assertThat(passwords.isCorrect(before, "alice", "old")).isTrue();
 
         AccessImage after = before.with("alice", MECHANISM, Passwords.credential(MECHANISM, "new"));
 
-        assertThat(passwords.isRight(after, "alice", "old")).isFalse();
-        assertThat(passwords.isRight(after, "alice", "new")).isTrue();
-        assertThat(passwords.isRight(after.with("alice", MECHANISM, null), "alice", "new"))
+        assertThat(passwords.isCorrect(after, "alice", "old")).isFalse();
+        assertThat(passwords.isCorrect(after, "alice", "new")).isTrue();
+        assertThat(passwords.isCorrect(after.with("alice", MECHANISM, null), "alice", "new"))
                 .isFalse();
     }
 
@@ -51,9 +51,9 @@ class PasswordsTest {
                                 "SCRAM-SHA-512",
                                 Passwords.credential("SCRAM-SHA-512", "other"));
 
-        assertThat(passwords.isRight(users, "alice", "one")).isTrue();
-        assertThat(passwords.isRight(users, "alice", "other")).isTrue();
-        assertThat(passwords.isRight(users, "alice", "third")).isFalse();
+        assertThat(passwords.isCorrect(users, "alice", "one")).isTrue();
+        assertThat(passwords.isCorrect(users, "alice", "other")).isTrue();
+        assertThat(passwords.isCorrect(users, "alice", "third")).isFalse();
     }
 
     /** The example from RFC 7677, which Kafka's tools and clients follow. */
@@ -67,7 +67,7 @@ class PasswordsTest {
                         "wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU=",
                         4_096);
 
-        assertThat(passwords.isRight(with("user", credential), "user", "pencil")).isTrue();
+        assertThat(passwords.isCorrect(with("user", credential), "user", "pencil")).isTrue();
     }
 
     @Test

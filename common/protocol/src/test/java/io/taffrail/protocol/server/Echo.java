@@ -40,7 +40,7 @@ final class Echo {
         }
 
         /** A response can release the next request, which stays held. */
-        void answerAll() {
+        void respondAll() {
             for (int left = exchanges.size(); left > 0; left--) {
                 exchanges.remove().respond(new ProduceResponseData());
             }

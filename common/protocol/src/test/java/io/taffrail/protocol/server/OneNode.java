@@ -35,11 +35,11 @@ final class OneNode {
                                 router, () -> new ApiVersionsHandler.Features(-1, List.of()))));
     }
 
-    interface Answer {
+    interface Response {
         ApiMessage to(Exchange exchange);
     }
 
-    static ApiHandler handler(ApiRange range, Answer answer) {
+    static ApiHandler handler(ApiRange range, Response response) {
         return new ApiHandler() {
             @Override
             public ApiRange range() {
@@ -48,7 +48,7 @@ final class OneNode {
 
             @Override
             public void handle(Exchange exchange) {
-                exchange.respond(answer.to(exchange));
+                exchange.respond(response.to(exchange));
             }
         };
     }

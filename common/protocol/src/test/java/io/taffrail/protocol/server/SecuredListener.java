@@ -146,7 +146,7 @@ abstract class SecuredListener {
         final AtomicInteger connected = new AtomicInteger();
         final AtomicInteger disconnected = new AtomicInteger();
         final AtomicInteger tokens = new AtomicInteger();
-        final AtomicInteger refusedSignIns = new AtomicInteger();
+        final AtomicInteger rejectedSignIns = new AtomicInteger();
 
         @Override
         public void onConnected() {
@@ -159,18 +159,18 @@ abstract class SecuredListener {
         }
 
         @Override
-        public void onAnswered(Api api, long tookNs) {
+        public void onResponded(Api api, long tookNs) {
             if (api.name().equals("SaslAuthenticate")) {
                 tokens.incrementAndGet();
             }
         }
 
         @Override
-        public void onRefused() {}
+        public void onRejected() {}
 
         @Override
-        public void onSignInRefused() {
-            refusedSignIns.incrementAndGet();
+        public void onAuthenticationFailed() {
+            rejectedSignIns.incrementAndGet();
         }
     }
 }

@@ -43,7 +43,7 @@ class SecuredListenerTest extends SecuredListener {
                     .hasCauseInstanceOf(SaslAuthenticationException.class)
                     .hasMessageNotContaining("nonsense");
         }
-        assertThat(observer.refusedSignIns).hasPositiveValue();
+        assertThat(observer.rejectedSignIns).hasPositiveValue();
     }
 
     @ParameterizedTest
@@ -164,7 +164,7 @@ class SecuredListenerTest extends SecuredListener {
                         "1000")) {
             assertThatThrownBy(() -> nameOf(admin)).isInstanceOf(ExecutionException.class);
         }
-        assertThat(observer.refusedSignIns).hasPositiveValue();
+        assertThat(observer.rejectedSignIns).hasPositiveValue();
     }
 
     @Test

@@ -74,7 +74,7 @@ class WireServerTest {
             client.send(heartbeat(3));
             await().until(() -> held.exchanges.size() == 1);
             assertThat(client.receiveWithin(200)).isNull();
-            held.answerAll();
+            held.respondAll();
             assertThat(client.receive().getInt()).isEqualTo(1);
             assertThat(client.receive().getInt()).isEqualTo(2);
             assertThat(client.receive().getInt()).isEqualTo(3);
@@ -86,12 +86,12 @@ class WireServerTest {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             await().until(() -> held.exchanges.size() == 1);
-            Exchange asked = held.exchanges.remove();
+            Exchange requested = held.exchanges.remove();
             Runnable broken =
                     () -> {
                         throw new IllegalStateException("broken on purpose");
                     };
-            asked.executor().execute(() -> asked.attempt(broken));
+            requested.executor().execute(() -> requested.attempt(broken));
             assertThatThrownBy(client::receive).isInstanceOf(EOFException.class);
         }
     }
@@ -110,7 +110,7 @@ class WireServerTest {
                     .extracting(Exchange::listener)
                     .containsExactly("KAFKA", "HOST");
 
-            held.answerAll();
+            held.respondAll();
             assertThat(far.receive().getInt()).isEqualTo(2);
         }
     }
@@ -124,7 +124,7 @@ class WireServerTest {
             await().until(() -> held.exchanges.size() == 3);
             List.copyOf(held.exchanges).get(1).respondLast(new ProduceResponseData());
             assertThat(client.receiveWithin(200)).isNull();
-            held.answerAll();
+            held.respondAll();
             assertThat(client.receive().getInt()).isEqualTo(1);
             assertThat(client.receive().getInt()).isEqualTo(2);
             assertThatThrownBy(client::receive).isInstanceOf(IOException.class);
@@ -136,11 +136,12 @@ class WireServerTest {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             await().until(() -> held.exchanges.size() == 1);
-            Exchange asked = held.exchanges.remove();
-            asked.translated(
-                            asked.version(),
+            Exchange requested = held.exchanges.remove();
+            requested
+                    .translated(
+                            requested.version(),
                             new ProduceRequestData(),
-                            answer -> asked.respond((ProduceResponseData) answer))
+                            response -> requested.respond((ProduceResponseData) response))
                     .respondLast(new ProduceResponseData());
             assertThat(client.receive().getInt()).isEqualTo(1);
             assertThatThrownBy(client::receive).isInstanceOf(IOException.class);
@@ -185,7 +186,7 @@ class WireServerTest {
             client.send(produce(1));
             await().until(() -> held.exchanges.size() == 1);
             server.close();
-            assertThatCode(held::answerAll).doesNotThrowAnyException();
+            assertThatCode(held::respondAll).doesNotThrowAnyException();
         }
     }
 
@@ -210,10 +211,10 @@ class WireServerTest {
         }
         try (var client = new Client(server.port())) {
             client.send(header(API_VERSIONS, 99, 5).flip());
-            ByteBuffer answer = client.receive();
-            assertThat(answer.getInt()).isEqualTo(5);
+            ByteBuffer result = client.receive();
+            assertThat(result.getInt()).isEqualTo(5);
             var response = (ApiVersionsResponseData) ApiMessageType.API_VERSIONS.newResponse();
-            response.read(new ByteBufferAccessor(answer), (short) 0);
+            response.read(new ByteBufferAccessor(result), (short) 0);
             assertThat(response.errorCode()).isEqualTo((short) 35);
             assertThat(response.apiKeys())
                     .extracting(api -> (int) api.apiKey())
@@ -240,13 +241,13 @@ class WireServerTest {
             }
             await().until(() -> held.exchanges.size() >= 32);
             assertThat(held.exchanges.size()).isLessThan(200);
-            int answered = 0;
-            while (answered < 500) {
-                held.answerAll();
-                ByteBuffer answer = client.receiveWithin(50);
-                if (answer != null) {
-                    assertThat(answer.getInt()).isEqualTo(answered);
-                    answered++;
+            int responded = 0;
+            while (responded < 500) {
+                held.respondAll();
+                ByteBuffer response = client.receiveWithin(50);
+                if (response != null) {
+                    assertThat(response.getInt()).isEqualTo(responded);
+                    responded++;
                 }
             }
             assertThat(server.heldRequestBytes()).isZero();
@@ -260,7 +261,7 @@ class WireServerTest {
             await().until(() -> server.heldRequestBytes() > 0);
         }
         await().until(() -> server.heldRequestBytes() == 0);
-        held.answerAll();
+        held.respondAll();
         assertThat(server.heldRequestBytes()).isZero();
     }
 
@@ -282,10 +283,10 @@ class WireServerTest {
             small.sendRest();
             await().until(() -> held.exchanges.size() == 2);
 
-            held.answerAll();
+            held.respondAll();
             second.sendRest();
             await().until(() -> held.exchanges.size() == 1);
-            held.answerAll();
+            held.respondAll();
             assertThat(first.receive().getInt()).isEqualTo(1);
             assertThat(second.receive().getInt()).isEqualTo(2);
         }
@@ -318,7 +319,7 @@ class WireServerTest {
             fast.sendPart(2 << 20, produce(2), 1_000);
             fast.sendRest();
             await().until(() -> held.exchanges.size() == 1);
-            held.answerAll();
+            held.respondAll();
             slow.sendRest();
             await().until(() -> held.exchanges.size() == 1);
         }
@@ -350,7 +351,7 @@ class WireServerTest {
             assertThat(held.exchanges).hasSize(1);
             assertThat(memory.pool(Use.PRODUCE_SMALL).takenBytes()).isZero();
 
-            held.answerAll();
+            held.respondAll();
             await().until(() -> held.exchanges.size() == 1);
         }
     }

@@ -30,12 +30,12 @@ class KeyedWriteTest {
 
         KeyedWriteResponse given =
                 arrived(KeyedWriteResponse.of(outcome), new KeyedWriteResponse());
-        KeyedWriteResponse refused =
+        KeyedWriteResponse rejected =
                 arrived(KeyedWriteResponse.error((short) 16, "not here"), new KeyedWriteResponse());
 
         assertThat(given.errorCode()).isZero();
         assertThat(given.outcome()).usingRecursiveComparison().isEqualTo(outcome);
-        assertThat(refused.errorCode()).isEqualTo((short) 16);
-        assertThat(refused.message()).isEqualTo("not here");
+        assertThat(rejected.errorCode()).isEqualTo((short) 16);
+        assertThat(rejected.message()).isEqualTo("not here");
     }
 }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's advertised address as users write it: a host, and a port if that differs from the bound
  * port.
+ *
  * @param port 0 for the bound port
  */
 public record AdvertisedAddress(String host, int port) {
@@ -38,8 +39,8 @@ public record AdvertisedAddress(String host, int port) {
     /** An IPv6 address without brackets also contains colons. */
     private static @Nullable String portOf(String text) {
         int colon = text.lastIndexOf(':');
-        boolean isBehindName = colon >= 0 && text.indexOf(':') == colon;
-        return isBehindName || text.startsWith("[") && text.contains("]:")
+        boolean followsHostName = colon >= 0 && text.indexOf(':') == colon;
+        return followsHostName || text.startsWith("[") && text.contains("]:")
                 ? text.substring(colon + 1)
                 : null;
     }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A service's {@code --config FILE} option. All other arguments are passed to Spring.
+ *
  * @param file null if the option is absent
  */
 public record ConfigOption(@Nullable Path file, List<String> others) {

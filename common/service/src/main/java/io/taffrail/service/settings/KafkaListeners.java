@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Kafka's {@code listeners} and related settings. The inter-broker listener becomes Taffrail's
  * primary listener, the controller listener belongs to the controller, and all others are
  * additional listeners.
+ *
  * @param own null if only its advertised address is set
  */
 record KafkaListeners(
         @Nullable Listener own,
         @Nullable Listener ownAdvertised,
         @Nullable Listener controller,
-        List<Listener> further,
-        List<Listener> furtherAdvertised) {
+        List<Listener> additional,
+        List<Listener> additionalAdvertised) {
 
     private static final Pattern FORM = Pattern.compile("([\\w.-]+)://(.*):(\\d{1,5})");
 
@@ -43,7 +44,7 @@ record KafkaListeners(
      * @param settings keyed by Kafka's names
      * @throws IllegalArgumentException if a setting cannot be parsed
      */
-    static KafkaListeners of(Map<String, Given> settings) {
+    static KafkaListeners of(Map<String, GivenSetting> settings) {
         List<String> controllers =
                 names(
                         settings.get(ListenerConfigs.CONTROLLER_LISTENER_NAMES),
@@ -55,16 +56,16 @@ record KafkaListeners(
         bound.removeIf(each -> controllers.contains(each.name()));
         advertised.removeIf(each -> controllers.contains(each.name()));
         List<Listener> either = bound.isEmpty() ? advertised : bound;
-        List<String> between =
+        List<String> interBrokerNames =
                 names(
                         settings.get(ListenerConfigs.INTER_BROKER_LISTENER_NAME),
                         firstOfProtocol(either, settings));
-        Listener own = first(bound, between);
-        Listener ownAdvertised = first(advertised, between);
-        Given byName = settings.get(ListenerConfigs.INTER_BROKER_LISTENER_NAME);
-        Given named = byName == null ? settings.get(OWN_PROTOCOL) : byName;
+        Listener own = first(bound, interBrokerNames);
+        Listener ownAdvertised = first(advertised, interBrokerNames);
+        GivenSetting byName = settings.get(ListenerConfigs.INTER_BROKER_LISTENER_NAME);
+        GivenSetting named = byName == null ? settings.get(OWN_PROTOCOL) : byName;
         if (named != null && own == null && !bound.isEmpty()) {
-            throw named.refused(
+            throw named.invalid(
                     "%s %s does not match any listener: the listeners are %s"
                             .formatted(named.name(), named.value(), bound));
         }
@@ -75,13 +76,13 @@ record KafkaListeners(
 
     /** As in Kafka, the inter-broker listener can also be identified by its security protocol. */
     private static List<String> firstOfProtocol(
-            List<Listener> listeners, Map<String, Given> settings) {
-        Given map = settings.get(ListenerConfigs.LISTENER_SECURITY_PROTOCOL_MAP);
+            List<Listener> listeners, Map<String, GivenSetting> settings) {
+        GivenSetting map = settings.get(ListenerConfigs.LISTENER_SECURITY_PROTOCOL_MAP);
         var protocols =
                 map == null
                         ? ListenerSettings.NONE
                         : new ListenerSettings(Map.of(map.name(), map.value()));
-        Given wanted = settings.get(OWN_PROTOCOL);
+        GivenSetting wanted = settings.get(OWN_PROTOCOL);
         var found = new ArrayList<String>();
         for (Listener listener : listeners) {
             // Fails for an unknown protocol, so that a listener never silently falls back to
@@ -95,11 +96,11 @@ record KafkaListeners(
     }
 
     private static ListenerProtocol protocol(
-            ListenerSettings protocols, Listener listener, @Nullable Given map) {
+            ListenerSettings protocols, Listener listener, @Nullable GivenSetting map) {
         try {
             return protocols.protocol(listener.name());
         } catch (IllegalArgumentException e) {
-            throw map == null ? e : map.refused(String.valueOf(e.getMessage()));
+            throw map == null ? e : map.invalid(String.valueOf(e.getMessage()));
         }
     }
 
@@ -110,19 +111,19 @@ record KafkaListeners(
                 .orElse(null);
     }
 
-    private static List<String> names(@Nullable Given list, List<String> otherwise) {
+    private static List<String> names(@Nullable GivenSetting list, List<String> otherwise) {
         return list == null || list.value().isEmpty()
                 ? otherwise
                 : words(list).map(word -> word.toUpperCase(Locale.ROOT)).toList();
     }
 
-    private static Stream<String> words(Given list) {
+    private static Stream<String> words(GivenSetting list) {
         return Arrays.stream(list.value().split(","))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty());
     }
 
-    private static List<Listener> listeners(@Nullable Given list) {
+    private static List<Listener> listeners(@Nullable GivenSetting list) {
         var listeners = new ArrayList<Listener>();
         if (list != null) {
             words(list).forEach(word -> listeners.add(listener(list, word)));
@@ -130,10 +131,10 @@ record KafkaListeners(
         return listeners;
     }
 
-    private static Listener listener(Given list, String text) {
+    private static Listener listener(GivenSetting list, String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches() || Integer.parseInt(parts.group(3)) > 65_535) {
-            throw list.refused(
+            throw list.invalid(
                     ("%s contains the invalid listener '%s': use NAME://host:port, for example"
                                     + " PLAINTEXT://localhost:9092")
                             .formatted(list.name(), text));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MountedSecrets {
 
-    static final Path FOLDER = Path.of("/etc/kafka/secrets");
+    static final Path DIRECTORY = Path.of("/etc/kafka/secrets");
 
     private static final Map<String, String> KEYS =
             Map.of(
@@ -28,14 +28,15 @@ final class MountedSecrets {
 
     /**
      * The setting that such a variable corresponds to; null for any other variable.
+     *
      * @param name the variable's name, converted to a setting name
      * @param file the variable's value
      * @throws IllegalArgumentException if the password file cannot be read
      */
-    static @Nullable Given find(Path folder, String variable, String name, String file) {
+    static @Nullable GivenSetting find(Path directory, String variable, String name, String file) {
         String ofKey = KEYS.get(name);
         if (ofKey != null) {
-            return new Given(ofKey, folder.resolve(file).toString(), variable);
+            return new GivenSetting(ofKey, directory.resolve(file).toString(), variable);
         }
         String ofPassword = PASSWORDS.get(name);
         if (ofPassword == null) {
@@ -43,6 +44,7 @@ final class MountedSecrets {
         }
         String remedy =
                 "Mount the password file of %s there, or set %s.".formatted(variable, ofPassword);
-        return new Given(ofPassword, TextFile.read(folder.resolve(file), remedy).strip(), variable);
+        return new GivenSetting(
+                ofPassword, TextFile.read(directory.resolve(file), remedy).strip(), variable);
     }
 }

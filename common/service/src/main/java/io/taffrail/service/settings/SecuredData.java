@@ -13,20 +13,21 @@ import java.util.regex.Pattern;
 final class SecuredData {
 
     private static final String FILE = "security.properties";
-    private static final String FOLDER = "data";
+    private static final String DEFAULT_DIRECTORY = "data";
     private static final String USERS = "first-users";
 
     /** The settings that name the directory, in order of precedence. */
-    private static final List<String> NAMES = List.of(NodeNames.DATA, "log.dirs", "log.dir");
+    private static final List<String> NAMES =
+            List.of(NodeSettingsTranslator.DATA, "log.dirs", "log.dir");
 
     private SecuredData() {}
 
     /**
-     * @param places the settings of each source, in order of precedence
+     * @param sources the settings of each source, in order of precedence
      * @return empty if the directory is not secured
      */
-    static List<Given> settings(List<List<Given>> places) {
-        Path file = folder(places).resolve(FILE);
+    static List<GivenSetting> settings(List<List<GivenSetting>> sources) {
+        Path file = directory(sources).resolve(FILE);
         return Files.isRegularFile(file)
                 ? relocated(
                         SettingsFile.read(file),
@@ -35,7 +36,7 @@ final class SecuredData {
     }
 
     /** The file has absolute paths, which must follow a directory that was moved or copied. */
-    private static List<Given> relocated(List<Given> settings, Path security) {
+    private static List<GivenSetting> relocated(List<GivenSetting> settings, Path security) {
         String original =
                 settings.stream()
                         .filter(each ->
@@ -50,27 +51,27 @@ final class SecuredData {
         }
         return settings.stream()
                 .map(each ->
-                        new Given(
+                        new GivenSetting(
                                 each.name(),
                                 each.value()
                                         .replaceFirst(
                                                 "^(file:)?" + Pattern.quote(original),
                                                 "$1" + Matcher.quoteReplacement(security + "/")),
-                                each.place(),
+                                each.source(),
                                 each.line()))
                 .toList();
     }
 
-    static Path folder(List<List<Given>> places) {
-        for (List<Given> place : places) {
+    static Path directory(List<List<GivenSetting>> sources) {
+        for (List<GivenSetting> source : sources) {
             for (String name : NAMES) {
-                for (Given setting : place) {
+                for (GivenSetting setting : source) {
                     if (setting.name().equals(name) && !setting.value().isBlank()) {
                         return Path.of(setting.value().split(",")[0].strip());
                     }
                 }
             }
         }
-        return Path.of(FOLDER);
+        return Path.of(DEFAULT_DIRECTORY);
     }
 }

@@ -15,23 +15,23 @@ final class SettingsFile {
     /**
      * @throws IllegalArgumentException naming the file, and the line if there is one
      */
-    static List<Given> read(Path file) {
+    static List<GivenSetting> read(Path file) {
         return parse(file.toString(), TextFile.read(file, "Check the path after --config."));
     }
 
-    static List<Given> parse(String place, String text) {
-        return PropertiesText.entries(place, text.replace(NO_BREAK_SPACE, ' ')).stream()
-                .map(entry -> setting(place, entry))
+    static List<GivenSetting> parse(String source, String text) {
+        return PropertiesText.entries(source, text.replace(NO_BREAK_SPACE, ' ')).stream()
+                .map(entry -> setting(source, entry))
                 .toList();
     }
 
-    private static Given setting(String place, PropertiesText.Entry entry) {
+    private static GivenSetting setting(String source, PropertiesText.Entry entry) {
         boolean hasValue = !entry.value().isEmpty() || entry.text().matches("(?s).*[=:].*");
         if (entry.name().isEmpty() || !hasValue) {
             throw new IllegalArgumentException(
                     "%s, line %d: '%s' is not a setting: use name=value"
-                            .formatted(place, entry.line(), entry.text().strip()));
+                            .formatted(source, entry.line(), entry.text().strip()));
         }
-        return new Given(entry.name(), entry.value(), place, entry.line());
+        return new GivenSetting(entry.name(), entry.value(), source, entry.line());
     }
 }

@@ -11,39 +11,39 @@ import java.util.Map;
  */
 final class SettingsNotes {
 
-    private record Fate(String place, String why) {}
+    private record Cause(String source, String why) {}
 
-    private final Map<Fate, List<Given>> withoutEffect = new LinkedHashMap<>();
-    private final List<Given> unneeded = new ArrayList<>();
+    private final Map<Cause, List<GivenSetting>> withoutEffect = new LinkedHashMap<>();
+    private final List<GivenSetting> unneeded = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
 
     /**
      * @param why what to do instead
      */
-    void hasNoEffect(Given setting, String why) {
+    void hasNoEffect(GivenSetting setting, String why) {
         withoutEffect
-                .computeIfAbsent(new Fate(setting.place(), why), _ -> new ArrayList<>())
+                .computeIfAbsent(new Cause(setting.source(), why), _ -> new ArrayList<>())
                 .add(setting);
     }
 
     /** Notes a known setting in the file that has no effect and is not needed. */
-    void isNotNeeded(Given setting) {
+    void isNotNeeded(GivenSetting setting) {
         unneeded.add(setting);
     }
 
-    void add(Given setting, String what) {
-        others.add(setting.where() + ": " + setting.name() + " " + what);
+    void add(GivenSetting setting, String what) {
+        others.add(setting.location() + ": " + setting.name() + " " + what);
     }
 
     List<String> warnings() {
         var lines = new ArrayList<>(others);
-        withoutEffect.forEach((fate, settings) ->
+        withoutEffect.forEach((cause, settings) ->
                 lines.add(
                         "%s %s no effect: %s"
                                 .formatted(
                                         named(settings),
                                         settings.size() == 1 ? "has" : "have",
-                                        fate.why())));
+                                        cause.why())));
         return lines;
     }
 
@@ -57,15 +57,15 @@ final class SettingsNotes {
     }
 
     /** The location and names of the settings. */
-    private static String named(List<Given> settings) {
-        Given first = settings.getFirst();
+    private static String named(List<GivenSetting> settings) {
+        GivenSetting first = settings.getFirst();
         String lines = String.join(", ", settings.stream().map(each -> "" + each.line()).toList());
         return "%s%s: %s"
                 .formatted(
-                        first.place(),
+                        first.source(),
                         first.line() == 0
                                 ? ""
                                 : (settings.size() == 1 ? ", line " : ", lines ") + lines,
-                        String.join(", ", settings.stream().map(Given::name).toList()));
+                        String.join(", ", settings.stream().map(GivenSetting::name).toList()));
     }
 }

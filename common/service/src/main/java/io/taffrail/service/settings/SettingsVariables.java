@@ -22,32 +22,33 @@ final class SettingsVariables {
      * Kubernetes sets KAFKA_PORT if a service is named kafka. Users of Kafka's image set an
      * arbitrary node id, but a node's data must keep its id.
      */
-    private static final Set<String> NOT_MEANT = Set.of("port", "node.id", "broker.id");
+    private static final Set<String> IGNORED = Set.of("port", "node.id", "broker.id");
 
     private SettingsVariables() {}
 
-    static List<Given> in(Map<String, String> environment) {
-        var settings = new ArrayList<Given>();
+    static List<GivenSetting> in(Map<String, String> environment) {
+        var settings = new ArrayList<GivenSetting>();
         new TreeMap<>(environment)
                 .forEach((variable, value) -> {
                     if (variable.startsWith(PREFIX)) {
                         String name = name(variable.substring(PREFIX.length()));
-                        Given mounted =
-                                MountedSecrets.find(MountedSecrets.FOLDER, variable, name, value);
+                        GivenSetting mounted =
+                                MountedSecrets.find(
+                                        MountedSecrets.DIRECTORY, variable, name, value);
                         if (mounted != null) {
                             settings.add(mounted);
                         } else if (isMeantForBrokers(name)) {
-                            settings.add(new Given(name, value, variable));
+                            settings.add(new GivenSetting(name, value, variable));
                         }
                     }
                 });
         // Spring reads the other TAFFRAIL_ variables itself, but each of these maps to several
         // properties.
-        for (String name : NodeNames.OF_UP) {
+        for (String name : NodeSettingsTranslator.UP_OPTIONS) {
             String variable = name.replace('.', '_').toUpperCase(Locale.ROOT);
             String value = environment.get(variable);
             if (value != null) {
-                settings.add(new Given(name, value, variable));
+                settings.add(new GivenSetting(name, value, variable));
             }
         }
         return settings;
@@ -63,9 +64,9 @@ final class SettingsVariables {
     }
 
     private static boolean isMeantForBrokers(String name) {
-        return !NOT_MEANT.contains(name)
+        return !IGNORED.contains(name)
                 && (BrokerConfigs.find(name) != null
                         || SettingsReview.remedy(name) != null
-                        || SettingsReview.meant(name) != null);
+                        || SettingsReview.suggestion(name) != null);
     }
 }

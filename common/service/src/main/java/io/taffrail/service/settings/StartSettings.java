@@ -34,18 +34,18 @@ public final class StartSettings {
     private final Path dataDirectory;
     private final SettingsNotes notes = new SettingsNotes();
     private final Set<String> decided = new HashSet<>();
-    private final Map<String, Object> ofCommandLine;
+    private final Map<String, Object> commandLineProperties;
     private final List<OriginTrackedMapPropertySource> sources;
 
     private StartSettings(
             Service service,
-            List<Given> commandLine,
-            List<Given> variables,
-            List<Given> secured,
-            List<Given> file) {
+            List<GivenSetting> commandLine,
+            List<GivenSetting> variables,
+            List<GivenSetting> secured,
+            List<GivenSetting> file) {
         this.service = service;
-        this.dataDirectory = SecuredData.folder(List.of(commandLine, variables, file));
-        this.ofCommandLine = translate(commandLine);
+        this.dataDirectory = SecuredData.directory(List.of(commandLine, variables, file));
+        this.commandLineProperties = translate(commandLine);
         this.sources =
                 List.of(
                         new OriginTrackedMapPropertySource(
@@ -63,11 +63,11 @@ public final class StartSettings {
      */
     public static StartSettings read(
             Service service,
-            List<Given> commandLine,
+            List<GivenSetting> commandLine,
             Map<String, String> variables,
             @Nullable Path file) {
-        List<Given> ofVariables = SettingsVariables.in(variables);
-        List<Given> ofFile = file == null ? List.of() : SettingsFile.read(file);
+        List<GivenSetting> ofVariables = SettingsVariables.in(variables);
+        List<GivenSetting> ofFile = file == null ? List.of() : SettingsFile.read(file);
         return new StartSettings(
                 service,
                 commandLine,
@@ -82,8 +82,8 @@ public final class StartSettings {
      * Whether a Kafka setting defines a node's identity or addresses. Such a setting takes effect
      * at startup, although {@link SettingsReview} has a remedy for it when it is set elsewhere.
      */
-    public static boolean isOfNode(String name) {
-        return NodeNames.contain(name);
+    public static boolean isNodeSetting(String name) {
+        return NodeSettingsTranslator.handles(name);
     }
 
     /** Where `taffrail up` keeps the files that apply to all its services. */
@@ -93,7 +93,7 @@ public final class StartSettings {
 
     /** The command-line settings as Spring arguments. */
     public List<String> asArguments() {
-        return ofCommandLine.entrySet().stream()
+        return commandLineProperties.entrySet().stream()
                 .map(property -> "--" + property.getKey() + "=" + property.getValue())
                 .toList();
     }
@@ -113,11 +113,11 @@ public final class StartSettings {
         return notes.remarks();
     }
 
-    private List<Given> notOverridden(List<Given> secured, List<Given> file) {
-        var kept = new LinkedHashMap<String, Given>();
+    private List<GivenSetting> notOverridden(List<GivenSetting> secured, List<GivenSetting> file) {
+        var kept = new LinkedHashMap<String, GivenSetting>();
         lastOfEach(secured).forEach(each -> kept.put(each.name(), each));
-        for (Given setting : file) {
-            Given own = kept.get(setting.name());
+        for (GivenSetting setting : file) {
+            GivenSetting own = kept.get(setting.name());
             if (own == null || own.value().equals(setting.value())) {
                 continue;
             }
@@ -125,43 +125,43 @@ public final class StartSettings {
                     && ADJUSTABLE.stream().anyMatch(setting.name()::startsWith)) {
                 kept.remove(setting.name());
             } else {
-                notes.hasNoEffect(setting, "the node is secured, so change it in " + own.place());
+                notes.hasNoEffect(setting, "the node is secured, so change it in " + own.source());
             }
         }
         return List.copyOf(kept.values());
     }
 
     /** Translates the settings of one source. */
-    private Map<String, Object> translate(List<Given> settings) {
+    private Map<String, Object> translate(List<GivenSetting> settings) {
         var properties = new LinkedHashMap<String, Object>();
-        var nodeNames =
-                new NodeNames(
+        var nodeSettings =
+                new NodeSettingsTranslator(
                         service,
                         (from, property, value) -> {
-                            Origin origin = new Place(from.where());
+                            Origin origin = new SettingOrigin(from.location());
                             properties.putIfAbsent(property, OriginTrackedValue.of(value, origin));
                         });
-        Collection<Given> lastOfEach = lastOfEach(settings);
-        for (Given setting : lastOfEach) {
-            if (OWN_NAMES.stream().anyMatch(setting.name()::startsWith) && !isOfUp(setting)) {
+        Collection<GivenSetting> lastOfEach = lastOfEach(settings);
+        for (GivenSetting setting : lastOfEach) {
+            if (OWN_NAMES.stream().anyMatch(setting.name()::startsWith) && !isUpOption(setting)) {
                 put(properties, setting, setting.name());
-            } else if (!nodeNames.take(setting)) {
+            } else if (!nodeSettings.collect(setting)) {
                 brokerSetting(properties, setting);
             }
         }
-        nodeNames.translate(notes);
+        nodeSettings.translate(notes);
         lastOfEach.forEach(setting -> decided.addAll(BrokerConfigs.synonyms(setting.name())));
         return properties;
     }
 
-    private boolean isOfUp(Given setting) {
-        return NodeNames.OF_UP.contains(setting.name()) && service == Service.ALL;
+    private boolean isUpOption(GivenSetting setting) {
+        return NodeSettingsTranslator.UP_OPTIONS.contains(setting.name()) && service == Service.ALL;
     }
 
-    private Collection<Given> lastOfEach(List<Given> settings) {
-        var byName = new LinkedHashMap<String, Given>();
-        for (Given setting : settings) {
-            Given before = byName.put(setting.name(), setting);
+    private Collection<GivenSetting> lastOfEach(List<GivenSetting> settings) {
+        var byName = new LinkedHashMap<String, GivenSetting>();
+        for (GivenSetting setting : settings) {
+            GivenSetting before = byName.put(setting.name(), setting);
             if (before != null && before.line() > 0 && !before.value().equals(setting.value())) {
                 notes.add(setting, replaced(setting, before));
             }
@@ -169,7 +169,7 @@ public final class StartSettings {
         return byName.values();
     }
 
-    private static String replaced(Given setting, Given before) {
+    private static String replaced(GivenSetting setting, GivenSetting before) {
         ConfigKey key = BrokerConfigs.find(setting.name());
         return key != null && key.isSecret()
                 ? "overrides line %d: remove one of them".formatted(before.line())
@@ -177,7 +177,7 @@ public final class StartSettings {
                         .formatted(setting.value(), before.value(), before.line());
     }
 
-    private void brokerSetting(Map<String, Object> properties, Given setting) {
+    private void brokerSetting(Map<String, Object> properties, GivenSetting setting) {
         String name = setting.name();
         if (decided.contains(name)) {
             // A synonym in another unit could otherwise override the value from a source with
@@ -196,11 +196,11 @@ public final class StartSettings {
             put(properties, setting, name);
             return;
         }
-        key.refusal(key.canonical(setting.value()))
-                .ifPresent(refusal -> {
-                    throw setting.refused(refusal.message());
+        key.rejection(key.canonical(setting.value()))
+                .ifPresent(rejection -> {
+                    throw setting.invalid(rejection.message());
                 });
-        if (key.isSecret() && setting.place().startsWith("--")) {
+        if (key.isSecret() && setting.source().startsWith("--")) {
             notes.add(
                     setting,
                     "is visible to every user of this machine in the process list: move it to the --config file");
@@ -211,13 +211,14 @@ public final class StartSettings {
         service.propertiesOf(name).forEach(property -> put(properties, setting, property));
     }
 
-    private static void put(Map<String, Object> properties, Given setting, String property) {
+    private static void put(Map<String, Object> properties, GivenSetting setting, String property) {
         properties.put(
-                property, OriginTrackedValue.of(setting.value(), new Place(setting.where())));
+                property,
+                OriginTrackedValue.of(setting.value(), new SettingOrigin(setting.location())));
     }
 
     /** The location that Spring reports for an invalid value. */
-    private record Place(String where) implements Origin {
+    private record SettingOrigin(String where) implements Origin {
         @Override
         public String toString() {
             return where;

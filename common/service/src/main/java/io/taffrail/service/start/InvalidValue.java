@@ -28,10 +28,10 @@ final class InvalidValue {
     /** The sentence, or null if Spring's own analysis is more informative. */
     static @Nullable String of(BindException failure) {
         Throwable innermost = failure;
-        boolean isOfWrongType = false;
+        boolean hasWrongType = false;
         while (innermost.getCause() != null) {
             innermost = innermost.getCause();
-            isOfWrongType |= innermost instanceof ConversionException;
+            hasWrongType |= innermost instanceof ConversionException;
         }
         ConfigurationProperty property = failure.getProperty();
         if (property == null) {
@@ -40,12 +40,12 @@ final class InvalidValue {
         }
         Class<?> type = failure.getTarget().getType().resolve(Object.class);
         String why =
-                isOfWrongType
+                hasWrongType
                         ? EXPECTED.get(ClassUtils.resolvePrimitiveIfNecessary(type))
                         : innermost.getMessage();
         // A PropertySourceOrigin would only repeat the property's name.
-        boolean hasPlace = !(property.getOrigin() instanceof PropertySourceOrigin);
-        String where = hasPlace ? property.getOrigin() + ": " : "";
+        boolean hasLocation = !(property.getOrigin() instanceof PropertySourceOrigin);
+        String where = hasLocation ? property.getOrigin() + ": " : "";
         return why == null
                 ? null
                 : "%s%s %s %s".formatted(where, property.getName(), property.getValue(), why);

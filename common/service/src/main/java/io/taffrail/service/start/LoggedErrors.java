@@ -32,11 +32,11 @@ final class LoggedErrors extends TurboFilter {
             @Nullable Object @Nullable [] parameters,
             @Nullable Throwable failure) {
         if (failure != null) {
-            OwnProcess.endIfOutOfMemory(failure);
+            OwnProcess.exitIfOutOfMemory(failure);
         } else if (parameters != null
                 && parameters.length > 0
                 && parameters[parameters.length - 1] instanceof Throwable last) {
-            OwnProcess.endIfOutOfMemory(last);
+            OwnProcess.exitIfOutOfMemory(last);
         }
         return FilterReply.NEUTRAL;
     }

@@ -43,7 +43,7 @@ public final class ServiceStart {
                     "logging.level.org.apache.ratis.server.storage.RaftStorageDirectory", "off");
 
     /** The name suffixes of the Tomcat threads without which no request is accepted. */
-    private static final List<String> VITAL_OF_TOMCAT = List.of("-Acceptor", "-Poller");
+    private static final List<String> ESSENTIAL_TOMCAT_THREADS = List.of("-Acceptor", "-Poller");
 
     /** The JVM's own exit status after a SIGTERM. */
     private static final int EXIT_SIGTERM = 143;
@@ -54,6 +54,7 @@ public final class ServiceStart {
 
     /**
      * Returns the running service, or exits the process.
+     *
      * @param arguments Spring's, and {@code --config FILE}
      */
     public static ConfigurableApplicationContext run(
@@ -62,7 +63,7 @@ public final class ServiceStart {
         try {
             option = ConfigOption.in(arguments);
         } catch (IllegalArgumentException e) {
-            throw endAsMisunderstood(e, service.name().toLowerCase(Locale.ROOT));
+            throw exitWithUsageError(e, service.name().toLowerCase(Locale.ROOT));
         }
         return run(
                 application,
@@ -72,6 +73,7 @@ public final class ServiceStart {
 
     /**
      * Runs a service that has its own options, or exits the process.
+     *
      * @param reading reads the settings, and throws if they are invalid
      * @param arguments Spring's
      */
@@ -79,10 +81,10 @@ public final class ServiceStart {
             SpringApplication application,
             Supplier<StartSettings> reading,
             List<String> arguments) {
-        OwnProcess.take();
+        OwnProcess.claim();
         // A signal during startup exits immediately, without an orderly shutdown.
-        var endAtOnce = new Thread(() -> Runtime.getRuntime().halt(EXIT_SIGTERM));
-        Runtime.getRuntime().addShutdownHook(endAtOnce);
+        var haltHook = new Thread(() -> Runtime.getRuntime().halt(EXIT_SIGTERM));
+        Runtime.getRuntime().addShutdownHook(haltHook);
         try {
             StartSettings settings = reading.get();
             ConfigurableApplicationContext running =
@@ -91,7 +93,7 @@ public final class ServiceStart {
                             settings,
                             Stream.concat(arguments.stream(), settings.asArguments().stream())
                                     .toArray(String[]::new));
-            Runtime.getRuntime().removeShutdownHook(endAtOnce);
+            Runtime.getRuntime().removeShutdownHook(haltHook);
             UnknownProperties.of(running, settings, arguments, System.getenv().keySet())
                     .forEach(LOG::warn);
             ReadinessLog.watch(running, Clock.system());
@@ -101,7 +103,7 @@ public final class ServiceStart {
             // Thrown for a tool that only inspects the context and does not run it.
             throw e;
         } catch (RuntimeException | Error e) {
-            throw end(e);
+            throw exit(e);
         }
     }
 
@@ -109,7 +111,7 @@ public final class ServiceStart {
      * Applies the settings from files and environment variables to a service that shares its
      * process.
      */
-    public static void give(SpringApplication application, StartSettings settings) {
+    public static void applySettings(SpringApplication application, StartSettings settings) {
         application.addListeners(new GivenSettings(settings));
     }
 
@@ -121,7 +123,7 @@ public final class ServiceStart {
                 new GivenSettings(settings),
                 new QuietFailures(),
                 (ApplicationListener<ApplicationPreparedEvent>) _ -> begin(settings),
-                (ApplicationListener<ContextClosedEvent>) _ -> OwnProcess.stops());
+                (ApplicationListener<ContextClosedEvent>) _ -> OwnProcess.markStopping());
         return application.run(arguments);
     }
 
@@ -135,10 +137,11 @@ public final class ServiceStart {
 
     /**
      * Exits the process because its command line is invalid.
+     *
      * @param command as it is typed after {@code taffrail}
      * @return an exception, so that callers can write {@code throw}
      */
-    public static IllegalArgumentException endAsMisunderstood(
+    public static IllegalArgumentException exitWithUsageError(
             IllegalArgumentException failure, String command) {
         System.err.println("taffrail: " + failure.getMessage());
         System.err.println("  run `taffrail " + command + " --help` for the options");
@@ -150,8 +153,8 @@ public final class ServiceStart {
         var threads = new Thread[2 * Thread.activeCount()];
         int count = Thread.enumerate(threads);
         for (Thread thread : Arrays.asList(threads).subList(0, count)) {
-            if (VITAL_OF_TOMCAT.stream().anyMatch(thread.getName()::endsWith)) {
-                OwnProcess.needs(thread, OwnProcess::isStopping);
+            if (ESSENTIAL_TOMCAT_THREADS.stream().anyMatch(thread.getName()::endsWith)) {
+                OwnProcess.requireThread(thread, OwnProcess::isStopping);
             }
         }
     }
@@ -159,10 +162,11 @@ public final class ServiceStart {
     /**
      * Exits the process because startup, or a step that follows it, has failed. If the service is
      * embedded in another program, it only logs the failure.
+     *
      * @return an exception, so that callers can write {@code throw}
      */
-    public static synchronized IllegalStateException end(Throwable failure) {
-        if (!OwnProcess.isTaken()) {
+    public static synchronized IllegalStateException exit(Throwable failure) {
+        if (!OwnProcess.isClaimed()) {
             LOG.error("this node cannot start", failure);
             return new IllegalStateException(StartFailure.reason(failure), failure);
         }

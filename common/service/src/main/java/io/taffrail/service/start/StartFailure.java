@@ -41,13 +41,13 @@ public final class StartFailure {
     public static boolean isBug(Throwable failure) {
         List<Throwable> causes = causes(failure);
         Throwable innermost = causes.getLast();
-        boolean isTold =
+        boolean isExpected =
                 innermost instanceof IllegalArgumentException
                         || innermost instanceof IllegalStateException
                         || innermost instanceof IOException
                         || innermost instanceof UncheckedIOException
                         || innermost instanceof SQLException;
-        return !isTold
+        return !isExpected
                 && causes.stream().allMatch(each -> known(each) == null)
                 && analysed(failure).isEmpty();
     }

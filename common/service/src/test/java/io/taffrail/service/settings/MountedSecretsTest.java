@@ -12,20 +12,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MountedSecretsTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @Test
     void keysAndPasswordsAreReadFromTheSecretsDirectoryOfKafkasImages() throws IOException {
-        Files.writeString(folder.resolve("creds"), "changeit\n");
+        Files.writeString(directory.resolve("creds"), "changeit\n");
 
         assertThat(find("KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.filename", "node.jks"))
                 .isEqualTo(
-                        new Given(
+                        new GivenSetting(
                                 "ssl.keystore.location",
-                                folder.resolve("node.jks").toString(),
+                                directory.resolve("node.jks").toString(),
                                 "KAFKA_SSL_KEYSTORE_FILENAME"));
         assertThat(find("KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.credentials", "creds"))
-                .isEqualTo(new Given("ssl.key.password", "changeit", "KAFKA_SSL_KEY_CREDENTIALS"));
+                .isEqualTo(
+                        new GivenSetting(
+                                "ssl.key.password", "changeit", "KAFKA_SSL_KEY_CREDENTIALS"));
         assertThat(find("KAFKA_NUM_PARTITIONS", "num.partitions", "6")).isNull();
     }
 
@@ -34,11 +36,11 @@ class MountedSecretsTest {
         assertThatThrownBy(() -> find("KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.credentials", "creds"))
                 .hasMessageStartingWith(
                         "File %s does not exist. Mount the password file of KAFKA_SSL_KEY_CREDENTIALS there",
-                        folder.resolve("creds"))
+                        directory.resolve("creds"))
                 .hasMessageEndingWith("or set ssl.key.password.");
     }
 
-    private @Nullable Given find(String variable, String name, String file) {
-        return MountedSecrets.find(folder, variable, name, file);
+    private @Nullable GivenSetting find(String variable, String name, String file) {
+        return MountedSecrets.find(directory, variable, name, file);
     }
 }

@@ -35,20 +35,20 @@ class SettingsFileTest {
                 """;
         assertThat(parse(text.getBytes(StandardCharsets.UTF_8)))
                 .containsExactly(
-                        new Given("num.partitions", "6", "f", 2),
-                        new Given("log.dirs", "/srv/Bücher", "f", 5),
-                        new Given("log.retention.hours", "24", "f", 6),
-                        new Given("process.roles", "broker,controller", "f", 7),
-                        new Given("broker.rack", "eu-1", "f", 9),
-                        new Given("super.users", "", "f", 10));
+                        new GivenSetting("num.partitions", "6", "f", 2),
+                        new GivenSetting("log.dirs", "/srv/Bücher", "f", 5),
+                        new GivenSetting("log.retention.hours", "24", "f", 6),
+                        new GivenSetting("process.roles", "broker,controller", "f", 7),
+                        new GivenSetting("broker.rack", "eu-1", "f", 9),
+                        new GivenSetting("super.users", "", "f", 10));
     }
 
     @Test
     void latin1AndUtf16AreRead() {
         assertThat(parse("# Größe\nc=Köln".getBytes(StandardCharsets.ISO_8859_1)))
-                .containsExactly(new Given("c", "Köln", "f", 2));
+                .containsExactly(new GivenSetting("c", "Köln", "f", 2));
         assertThat(parse("c=Köln\r".getBytes(StandardCharsets.UTF_16)))
-                .containsExactly(new Given("c", "Köln", "f", 1));
+                .containsExactly(new GivenSetting("c", "Köln", "f", 1));
     }
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class SettingsFileTest {
         assertThatThrownBy(() -> SettingsFile.read(folder)).hasMessageContaining("is a directory");
     }
 
-    private static List<Given> parse(byte[] bytes) {
+    private static List<GivenSetting> parse(byte[] bytes) {
         return SettingsFile.parse(
                 "f", TextFile.read(new ByteArrayInputStream(bytes), "f", _ -> {}));
     }

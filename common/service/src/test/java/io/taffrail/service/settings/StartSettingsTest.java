@@ -198,7 +198,7 @@ class StartSettingsTest {
         StartSettings settings =
                 StartSettings.read(
                         Service.BROKER,
-                        List.of(new Given("ssl.key.password", "first", "--set")),
+                        List.of(new GivenSetting("ssl.key.password", "first", "--set")),
                         Map.of(),
                         null);
 
@@ -237,7 +237,7 @@ class StartSettingsTest {
         StartSettings settings =
                 StartSettings.read(
                         Service.BROKER,
-                        List.of(new Given("log.retention.hours", "3", "--set")),
+                        List.of(new GivenSetting("log.retention.hours", "3", "--set")),
                         Map.of("KAFKA_LOG_ROLL_HOURS", "2", "KAFKA_LOG_RETENTION_MINUTES", "2"),
                         file);
 

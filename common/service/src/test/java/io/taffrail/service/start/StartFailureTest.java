@@ -61,7 +61,8 @@ class StartFailureTest {
                 "taffrail.metrics.partitions-max|many|is not an integer",
                 "taffrail.metrics.partitions-max|-1|is negative: use 0 for totals only",
             })
-    void aValueThatSpringCannotBindIsNamedWithTheValidValues(String name, String value, String why) {
+    void aValueThatSpringCannotBindIsNamedWithTheValidValues(
+            String name, String value, String why) {
         var binder = new Binder(new MapConfigurationPropertySource(Map.of(name, value)));
         assertThatThrownBy(() -> binder.bind("taffrail.metrics", ScrapeProperties.class))
                 .satisfies(failure ->
@@ -78,10 +79,10 @@ class StartFailureTest {
     @Test
     void aDirectoryIsCreatedOrRejectedWithTheReason() throws IOException {
         Path folder = directory.resolve("é/data");
-        DataFolder.require(folder, "choose another");
+        DataDirectoryCheck.require(folder, "choose another");
         assertThat(folder).isEmptyDirectory();
         Path file = Files.writeString(directory.resolve("file"), "");
-        assertThatThrownBy(() -> DataFolder.require(file.resolve("data"), "choose another"))
+        assertThatThrownBy(() -> DataDirectoryCheck.require(file.resolve("data"), "choose another"))
                 .hasMessage(
                         "cannot store data in "
                                 + file.resolve("data")

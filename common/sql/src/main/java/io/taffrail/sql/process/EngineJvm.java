@@ -52,13 +52,13 @@ final class EngineJvm {
                     "--sun-misc-unsafe-memory-access=allow");
 
     /** For the heap, the JVM itself, and the memory that the engine does not account for. */
-    private static final long BESIDE_ENGINE_BYTES = 256 << 20;
+    private static final long OVERHEAD_BYTES = 256 << 20;
 
     /**
      * The engine's own limit excludes its working vectors, so two thousand long strings could
      * exhaust the machine's memory. The operating system therefore limits the process.
      */
-    private static final List<String> LIMITED =
+    private static final List<String> ULIMIT_PREFIX =
             List.of("/bin/sh", "-c", "ulimit -d \"$0\" 2>/dev/null; exec \"$@\"");
 
     /**
@@ -77,14 +77,14 @@ final class EngineJvm {
         try {
             String classPath = classPath();
             Path java = java(Path.of(System.getProperty("java.home")));
-            ProcessFolder folder = ProcessFolder.create();
-            List<String> words = new ArrayList<>(LIMITED);
-            words.add(Long.toString((memoryBytes + BESIDE_ENGINE_BYTES) >> 10));
+            EngineTempDirectory directory = EngineTempDirectory.create();
+            List<String> words = new ArrayList<>(ULIMIT_PREFIX);
+            words.add(Long.toString((memoryBytes + OVERHEAD_BYTES) >> 10));
             words.add(java.toString());
             words.addAll(OPTIONS);
             words.addAll(
                     List.of(
-                            "-Djava.io.tmpdir=" + folder.path(),
+                            "-Djava.io.tmpdir=" + directory.path(),
                             "-cp",
                             classPath,
                             EngineMain.class.getName(),
@@ -92,14 +92,14 @@ final class EngineJvm {
             var command = new ProcessBuilder(words);
             // A JVM that crashes writes its report there, and also prints the cause to standard
             // error.
-            command.directory(folder.path().toFile());
+            command.directory(directory.path().toFile());
             command.environment().keySet().retainAll(VARIABLES);
             try {
                 Process process = command.redirectError(Redirect.INHERIT).start();
-                process.onExit().thenRun(folder::delete);
+                process.onExit().thenRun(directory::delete);
                 return process;
             } catch (IOException e) {
-                folder.delete();
+                directory.delete();
                 throw e;
             }
         } catch (IOException e) {
@@ -125,18 +125,20 @@ final class EngineJvm {
                     "this node does not support SQL, because it is built without DuckDB, like embedded test"
                             + " nodes: run the statement with taffrail sql");
         }
-        Set<Path> places = new LinkedHashSet<>();
+        Set<Path> locations = new LinkedHashSet<>();
         for (String each : CLASSES) {
             // The engine has one jar per CPU architecture, and each contains its classes.
             for (URL found : Collections.list(loader.getResources(each))) {
-                places.add(place(found.toString(), each));
+                locations.add(location(found.toString(), each));
             }
         }
-        return places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        return locations.stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     /** The jar or directory that contains the class. */
-    static Path place(String url, String name) {
+    static Path location(String url, String name) {
         String jar = "jar:";
         String within = url.startsWith(jar) ? "!/" + name : name;
         int from = url.startsWith(jar) ? jar.length() : 0;

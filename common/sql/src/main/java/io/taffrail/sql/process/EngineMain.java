@@ -3,9 +3,9 @@ package io.taffrail.sql.process;
 import io.taffrail.sql.EngineLimits;
 import io.taffrail.sql.SqlEngine;
 import io.taffrail.sql.SqlFailure;
-import io.taffrail.sql.process.FromEngine.Answered;
+import io.taffrail.sql.process.FromEngine.Completed;
 import io.taffrail.sql.process.FromEngine.Failed;
-import io.taffrail.sql.process.FromEngine.Question;
+import io.taffrail.sql.process.FromEngine.Request;
 import io.taffrail.sql.process.ToEngine.Run;
 import java.io.EOFException;
 import java.io.FileDescriptor;
@@ -28,13 +28,13 @@ public final class EngineMain {
     /** The engine parses nested statements recursively. */
     private static final long STACK_BYTES = 16 << 20;
 
-    private final ProcessFolder folder =
-            new ProcessFolder(Path.of(System.getProperty("java.io.tmpdir")));
+    private final EngineTempDirectory directory =
+            new EngineTempDirectory(Path.of(System.getProperty("java.io.tmpdir")));
     private final EngineLimits limits;
     private final WireWriter out;
 
     /** Passes responses from the thread that reads the input to the statement's thread. */
-    private final SynchronousQueue<ToEngine> answers = new SynchronousQueue<>();
+    private final SynchronousQueue<ToEngine> responses = new SynchronousQueue<>();
 
     private EngineMain(EngineLimits limits, WireWriter out) {
         this.limits = limits;
@@ -52,7 +52,7 @@ public final class EngineMain {
         var out = new WireWriter(new FileOutputStream(FileDescriptor.out));
         // Output from libraries must not mix with the messages.
         System.setOut(System.err);
-        endFirstWhenMemoryIsShort();
+        raiseOomScore();
         // One thread and no spilling, because the disk may be a broker's.
         var limits = new EngineLimits(Long.parseLong(arguments[0]), 1, Path.of(""));
         new EngineMain(limits, out)
@@ -60,7 +60,7 @@ public final class EngineMain {
     }
 
     /** The OOM killer would otherwise pick the largest process, which may be a broker. */
-    private static void endFirstWhenMemoryIsShort() {
+    private static void raiseOomScore() {
         try {
             Files.writeString(Path.of("/proc/self/oom_score_adj"), "1000");
         } catch (IOException e) {
@@ -79,32 +79,32 @@ public final class EngineMain {
                             .stackSize(STACK_BYTES)
                             .start(() -> send(outcome(sql)));
                 } else {
-                    answers.put(message);
+                    responses.put(message);
                 }
             }
         } catch (EOFException e) {
             // A statement may still be running.
-            folder.delete();
+            directory.delete();
             Runtime.getRuntime().halt(0);
         }
     }
 
     private FromEngine outcome(String sql) {
-        try (var engine = new SqlEngine(new RemoteTopics(this::ask), limits)) {
+        try (var engine = new SqlEngine(new RemoteTopics(this::request), limits)) {
             // The engine has extracted its 70 MB library there, and has loaded it by now.
-            folder.clear();
+            directory.clear();
             var rows = new JsonRows();
             engine.run(sql, rows);
-            return new Answered(rows.answer(engine.notes()));
-        } catch (SqlFailure | RemoteTopics.Refusal e) {
+            return new Completed(rows.result(engine.notes()));
+        } catch (SqlFailure | RemoteTopics.RejectedException e) {
             return new Failed(String.valueOf(e.getMessage()));
         }
     }
 
-    private synchronized ToEngine ask(Question question) {
-        send(question);
+    private synchronized ToEngine request(Request request) {
+        send(request);
         try {
-            return answers.take();
+            return responses.take();
         } catch (InterruptedException e) {
             throw new IllegalStateException("unexpected interrupt of a statement", e);
         }

@@ -1,10 +1,10 @@
 package io.taffrail.sql.process;
 
+import io.taffrail.sql.ReadableTopics;
 import io.taffrail.sql.SqlFailure;
-import io.taffrail.sql.Topics;
-import io.taffrail.sql.process.FromEngine.Answered;
+import io.taffrail.sql.process.FromEngine.Completed;
 import io.taffrail.sql.process.FromEngine.Failed;
-import io.taffrail.sql.process.FromEngine.Question;
+import io.taffrail.sql.process.FromEngine.Request;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** An engine in its own process, which runs one statement at a time. */
 public final class EngineProcess {
 
-    private static final int END_S_MAX = 5;
+    private static final int EXIT_TIMEOUT_S = 5;
 
     private final Process process;
     private final WireWriter out;
@@ -40,67 +40,68 @@ public final class EngineProcess {
 
     /**
      * Runs one statement. The calling thread reads the records that it needs.
+     *
      * @throws SqlFailure if the statement fails
-     * @throws EngineEnded if the process exits during the statement
+     * @throws EngineExitedException if the process exits during the statement
      * @throws RuntimeException whatever the topics threw
      */
-    public JsonAnswer answer(String sql, Topics topics) {
+    public SqlJsonResult execute(String sql, ReadableTopics topics) {
         isReady = false;
-        RuntimeException refusal = null;
+        RuntimeException rejection = null;
         try (var opened = new OpenedTopics(topics)) {
             new ToEngine.Run(sql).write(out);
             while (true) {
                 switch (FromEngine.read(in)) {
-                    case Question question -> {
-                        ToEngine answer;
+                    case Request request -> {
+                        ToEngine response;
                         try {
-                            answer = opened.answer(question);
+                            response = opened.respond(request);
                         } catch (RuntimeException e) {
-                            refusal = e;
-                            answer = new ToEngine.Refused();
+                            rejection = e;
+                            response = new ToEngine.Rejected();
                         }
-                        answer.write(out);
+                        response.write(out);
                     }
-                    case Answered(JsonAnswer answer) -> {
+                    case Completed(SqlJsonResult response) -> {
                         isReady = true;
-                        requireNo(refusal);
-                        return answer;
+                        rethrowIfSet(rejection);
+                        return response;
                     }
                     case Failed(String why) -> {
                         // After running out of memory, the engine retains some of it.
                         isReady = !why.startsWith(SqlFailure.OUT_OF_MEMORY);
-                        requireNo(refusal);
+                        rethrowIfSet(rejection);
                         throw new SqlFailure(why);
                     }
                 }
             }
         } catch (IOException e) {
-            throw ended(e);
+            throw exitFailure(e);
         }
     }
 
-    private static void requireNo(@Nullable RuntimeException refusal) {
-        if (refusal != null) {
-            throw refusal;
+    private static void rethrowIfSet(@Nullable RuntimeException rejection) {
+        if (rejection != null) {
+            throw rejection;
         }
     }
 
-    private RuntimeException ended(IOException cause) {
+    private RuntimeException exitFailure(IOException cause) {
         // A process that has already exited keeps its exit status.
-        end();
+        kill();
         try {
-            if (process.waitFor(END_S_MAX, TimeUnit.SECONDS)
+            if (process.waitFor(EXIT_TIMEOUT_S, TimeUnit.SECONDS)
                     && process.exitValue() == EngineJvm.EXIT_OUT_OF_MEMORY) {
                 return new SqlFailure(SqlFailure.OUT_OF_MEMORY, cause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return new EngineEnded(cause);
+        return new EngineExitedException(cause);
     }
 
     /** Kills the process, from any thread. It has no state that could be lost. */
-    public void end() {
+    public void kill() {
         process.destroyForcibly();
     }
 

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EngineProcesses implements AutoCloseable {
 
-    private static final long KEPT_MINUTES = 5;
+    private static final long IDLE_MINUTES = 5;
 
     private final long memoryBytes;
-    private final Set<EngineProcess> taken = new HashSet<>();
-    private @Nullable EngineProcess kept;
+    private final Set<EngineProcess> inUse = new HashSet<>();
+    private @Nullable EngineProcess idle;
     private long returns;
     private boolean isClosed;
 
@@ -35,33 +35,33 @@ public final class EngineProcesses implements AutoCloseable {
     /**
      * @throws SqlFailure with the reason, if a process cannot be started
      */
-    public synchronized EngineProcess take() {
-        EngineProcess engine = kept;
-        kept = null;
+    public synchronized EngineProcess acquire() {
+        EngineProcess engine = idle;
+        idle = null;
         if (engine == null || !engine.isReady()) {
             engine = EngineProcess.start(memoryBytes);
         }
-        taken.add(engine);
+        inUse.add(engine);
         return engine;
     }
 
     /** Returns a process to the pool after its statement. */
-    public synchronized void giveBack(EngineProcess engine) {
-        taken.remove(engine);
-        if (isClosed || kept != null || !engine.isReady()) {
-            engine.end();
+    public synchronized void release(EngineProcess engine) {
+        inUse.remove(engine);
+        if (isClosed || idle != null || !engine.isReady()) {
+            engine.kill();
             return;
         }
-        kept = engine;
-        long ofThis = ++returns;
-        CompletableFuture.delayedExecutor(KEPT_MINUTES, TimeUnit.MINUTES)
-                .execute(() -> endUnused(ofThis));
+        idle = engine;
+        long generation = ++returns;
+        CompletableFuture.delayedExecutor(IDLE_MINUTES, TimeUnit.MINUTES)
+                .execute(() -> killIdle(generation));
     }
 
-    private synchronized void endUnused(long since) {
-        if (kept != null && returns == since) {
-            kept.end();
-            kept = null;
+    private synchronized void killIdle(long since) {
+        if (idle != null && returns == since) {
+            idle.kill();
+            idle = null;
         }
     }
 
@@ -69,10 +69,10 @@ public final class EngineProcesses implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        taken.forEach(EngineProcess::end);
-        if (kept != null) {
-            kept.end();
-            kept = null;
+        inUse.forEach(EngineProcess::kill);
+        if (idle != null) {
+            idle.kill();
+            idle = null;
         }
     }
 }

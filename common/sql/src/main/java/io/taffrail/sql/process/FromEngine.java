@@ -15,37 +15,37 @@ sealed interface FromEngine {
     int BYTES_MAX = 12 << 20;
 
     /** Each gets one {@link ToEngine} in response. */
-    sealed interface Question extends FromEngine {}
+    sealed interface Request extends FromEngine {}
 
     /** Requests the topic names. */
-    record AskNames() implements Question {}
+    record ListTopics() implements Request {}
 
-    /** See {@link io.taffrail.sql.Topics#onUnknown}. */
-    record Unknown(String name) implements Question {}
+    /** See {@link io.taffrail.sql.AuthorizedTopics#onUnknown}. */
+    record Unknown(String name) implements Request {}
 
     /** The topics that a statement opens are numbered from 0. */
-    record Open(String topic, OptionalLong sinceMs) implements Question {}
+    record Open(String topic, OptionalLong sinceMs) implements Request {}
 
-    record Newest(int log) implements Question {}
+    record Newest(int log) implements Request {}
 
     /** See {@link io.taffrail.sql.TopicLog#valueType}. */
-    record AskType(int log) implements Question {}
+    record GetType(int log) implements Request {}
 
     /**
      * @param scan a number that the engine chooses; its first request starts the scan
      */
-    record Next(int log, int scan, RecordParts parts) implements Question {}
+    record Next(int log, int scan, RecordParts parts) implements Request {}
 
     /** Ends a scan early. */
-    record Close(int scan) implements Question {}
+    record Close(int scan) implements Request {}
 
-    record Answered(JsonAnswer answer) implements FromEngine {}
+    record Completed(SqlJsonResult result) implements FromEngine {}
 
-    record Failed(String why) implements FromEngine {}
+    record Failed(String reason) implements FromEngine {}
 
     default void write(WireWriter out) throws IOException {
         switch (this) {
-            case AskNames() -> out.kind('n');
+            case ListTopics() -> out.kind('n');
             case Unknown(String name) -> {
                 out.kind('u');
                 out.text(name);
@@ -67,7 +67,7 @@ sealed interface FromEngine {
                 out.flag(parts.hasKey());
                 out.flag(parts.hasValue());
             }
-            case AskType(int log) -> {
+            case GetType(int log) -> {
                 out.kind('t');
                 out.number(log);
             }
@@ -75,17 +75,17 @@ sealed interface FromEngine {
                 out.kind('c');
                 out.number(scan);
             }
-            case Answered(JsonAnswer answer) -> {
+            case Completed(SqlJsonResult response) -> {
                 out.kind('a');
                 out.list(
-                        answer.columns(),
+                        response.columns(),
                         column -> {
                             out.text(column.name());
                             out.text(column.type());
                         });
-                out.bytes(answer.rows());
-                out.flag(answer.hasMore());
-                out.list(answer.notes(), out::text);
+                out.bytes(response.rows());
+                out.flag(response.hasMore());
+                out.list(response.notes(), out::text);
             }
             case Failed(String why) -> {
                 out.kind('f');
@@ -98,7 +98,7 @@ sealed interface FromEngine {
     static FromEngine read(WireReader in) throws IOException {
         char kind = in.kind();
         return switch (kind) {
-            case 'n' -> new AskNames();
+            case 'n' -> new ListTopics();
             case 'u' -> new Unknown(in.text());
             case 'o' -> {
                 String topic = in.text();
@@ -108,11 +108,11 @@ sealed interface FromEngine {
             }
             case 'l' -> new Newest(in.number());
             case 'r' -> new Next(in.number(), in.number(), new RecordParts(in.flag(), in.flag()));
-            case 't' -> new AskType(in.number());
+            case 't' -> new GetType(in.number());
             case 'c' -> new Close(in.number());
             case 'a' ->
-                    new Answered(
-                            new JsonAnswer(
+                    new Completed(
+                            new SqlJsonResult(
                                     in.list(() -> new ResultColumn(in.text(), in.text())),
                                     in.bytes(),
                                     in.flag(),

@@ -1,6 +1,6 @@
 package io.taffrail.sql.process;
 
-import io.taffrail.sql.JsonText;
+import io.taffrail.sql.RawJsonValue;
 import io.taffrail.sql.ResultSink;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
@@ -65,7 +65,7 @@ final class JsonRows implements ResultSink {
      */
     private static @Nullable Object exact(@Nullable Object cell) {
         return switch (cell) {
-            case JsonText json -> json.text();
+            case RawJsonValue json -> json.text();
             case Long number when number > EXACT_MAX || number < -EXACT_MAX -> number.toString();
             case BigInteger number when number.bitLength() > 53 -> number.toString();
             case BigDecimal number when number.precision() > EXACT_DIGITS -> number.toPlainString();
@@ -80,22 +80,23 @@ final class JsonRows implements ResultSink {
     }
 
     private static @Nullable Object exactPart(@Nullable Object part) {
-        return part instanceof JsonText json && !LONG_NUMBER.matcher(json.text()).find()
+        return part instanceof RawJsonValue json && !LONG_NUMBER.matcher(json.text()).find()
                 ? part
                 : exact(part);
     }
 
     /**
      * The complete result, after the last row.
+     *
      * @param notes the engine's warnings
      */
-    JsonAnswer answer(List<String> notes) {
+    SqlJsonResult result(List<String> notes) {
         List<String> all = new ArrayList<>(notes);
         if (isTooLarge) {
             all.add(
                     "the result exceeds %d MB: select fewer columns, or parts of their values"
                             .formatted(BYTES_MAX >> 20));
         }
-        return new JsonAnswer(columns, rows.toByteArray(), hasMore, all);
+        return new SqlJsonResult(columns, rows.toByteArray(), hasMore, all);
     }
 }

@@ -1,18 +1,18 @@
 package io.taffrail.sql.process;
 
+import io.taffrail.sql.ReadableTopics;
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
+import io.taffrail.sql.ScannedRecord;
 import io.taffrail.sql.SqlFailure;
 import io.taffrail.sql.TopicLog;
-import io.taffrail.sql.TopicRecord;
-import io.taffrail.sql.Topics;
-import io.taffrail.sql.process.FromEngine.AskNames;
-import io.taffrail.sql.process.FromEngine.AskType;
 import io.taffrail.sql.process.FromEngine.Close;
+import io.taffrail.sql.process.FromEngine.GetType;
+import io.taffrail.sql.process.FromEngine.ListTopics;
 import io.taffrail.sql.process.FromEngine.Newest;
 import io.taffrail.sql.process.FromEngine.Next;
 import io.taffrail.sql.process.FromEngine.Open;
-import io.taffrail.sql.process.FromEngine.Question;
+import io.taffrail.sql.process.FromEngine.Request;
 import io.taffrail.sql.process.FromEngine.Unknown;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,20 +24,20 @@ import java.util.OptionalLong;
 /** Serves an engine process's requests about topics, for one statement. */
 final class OpenedTopics implements AutoCloseable {
 
-    private final Topics topics;
+    private final ReadableTopics topics;
     private final List<TopicLog> logs = new ArrayList<>();
     private final Map<Integer, RecordReader> scans = new HashMap<>();
 
-    OpenedTopics(Topics topics) {
+    OpenedTopics(ReadableTopics topics) {
         this.topics = topics;
     }
 
     /**
      * @throws RuntimeException whatever the topics threw, which fails the statement
      */
-    ToEngine answer(Question question) {
-        return switch (question) {
-            case AskNames() -> new ToEngine.Names(List.copyOf(topics.names()));
+    ToEngine respond(Request request) {
+        return switch (request) {
+            case ListTopics() -> new ToEngine.Names(List.copyOf(topics.names()));
             case Unknown(String name) -> {
                 topics.onUnknown(name);
                 yield new ToEngine.Done();
@@ -48,7 +48,7 @@ final class OpenedTopics implements AutoCloseable {
                 yield new ToEngine.Opened(log.records());
             }
             case Newest(int log) -> records(logs.get(log).newest());
-            case AskType(int log) ->
+            case GetType(int log) ->
                     new ToEngine.Type(Objects.requireNonNullElse(logs.get(log).valueType(), ""));
             case Next(int log, int scan, RecordParts parts) ->
                     records(
@@ -64,8 +64,8 @@ final class OpenedTopics implements AutoCloseable {
         };
     }
 
-    private static ToEngine records(List<TopicRecord> records) {
-        long bytes = records.stream().mapToLong(TopicRecord::bytes).sum();
+    private static ToEngine records(List<ScannedRecord> records) {
+        long bytes = records.stream().mapToLong(ScannedRecord::bytes).sum();
         if (bytes > ToEngine.BYTES_MAX) {
             throw new SqlFailure(
                     ("the topic has a record of about %d MB, which is too large for the gateway: run the"

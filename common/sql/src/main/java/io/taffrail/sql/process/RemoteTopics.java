@@ -1,23 +1,23 @@
 package io.taffrail.sql.process;
 
+import io.taffrail.sql.ReadableTopics;
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
+import io.taffrail.sql.ScannedRecord;
 import io.taffrail.sql.TopicLog;
-import io.taffrail.sql.TopicRecord;
-import io.taffrail.sql.Topics;
-import io.taffrail.sql.process.FromEngine.AskNames;
-import io.taffrail.sql.process.FromEngine.AskType;
 import io.taffrail.sql.process.FromEngine.Close;
+import io.taffrail.sql.process.FromEngine.GetType;
+import io.taffrail.sql.process.FromEngine.ListTopics;
 import io.taffrail.sql.process.FromEngine.Newest;
 import io.taffrail.sql.process.FromEngine.Next;
 import io.taffrail.sql.process.FromEngine.Open;
-import io.taffrail.sql.process.FromEngine.Question;
+import io.taffrail.sql.process.FromEngine.Request;
 import io.taffrail.sql.process.FromEngine.Unknown;
 import io.taffrail.sql.process.ToEngine.Done;
 import io.taffrail.sql.process.ToEngine.Names;
 import io.taffrail.sql.process.ToEngine.Opened;
 import io.taffrail.sql.process.ToEngine.Records;
-import io.taffrail.sql.process.ToEngine.Refused;
+import io.taffrail.sql.process.ToEngine.Rejected;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -28,42 +28,42 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The parent process's topics, for one statement in the engine process. */
-final class RemoteTopics implements Topics {
+final class RemoteTopics implements ReadableTopics {
 
     /** The parent process knows the reason, and fails the statement with its own exception. */
-    static final class Refusal extends RuntimeException {
+    static final class RejectedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Refusal() {
+        RejectedException() {
             super("the request for records was rejected", null, false, false);
         }
     }
 
-    private final Function<Question, ToEngine> other;
+    private final Function<Request, ToEngine> parent;
     private @Nullable Set<String> names;
     private int logs;
     private int scans;
 
     /**
-     * @param other handles requests, one at a time
+     * @param parent handles requests, one at a time
      */
-    RemoteTopics(Function<Question, ToEngine> other) {
-        this.other = other;
+    RemoteTopics(Function<Request, ToEngine> parent) {
+        this.parent = parent;
     }
 
-    private <T extends ToEngine> T ask(Question question, Class<T> expected) {
-        ToEngine answer = other.apply(question);
-        if (answer instanceof Refused) {
-            throw new Refusal();
+    private <T extends ToEngine> T request(Request request, Class<T> expected) {
+        ToEngine response = parent.apply(request);
+        if (response instanceof Rejected) {
+            throw new RejectedException();
         }
-        return expected.cast(answer);
+        return expected.cast(response);
     }
 
     @Override
     public Set<String> names() {
         Set<String> known = names;
         if (known == null) {
-            known = new HashSet<>(ask(new AskNames(), Names.class).names());
+            known = new HashSet<>(request(new ListTopics(), Names.class).names());
             names = known;
         }
         return known;
@@ -71,12 +71,12 @@ final class RemoteTopics implements Topics {
 
     @Override
     public void onUnknown(String name) {
-        ask(new Unknown(name), Done.class);
+        request(new Unknown(name), Done.class);
     }
 
     @Override
     public TopicLog open(String topic, OptionalLong sinceMs) {
-        long records = ask(new Open(topic, sinceMs), Opened.class).records();
+        long records = request(new Open(topic, sinceMs), Opened.class).records();
         return new Log(logs++, records);
     }
 
@@ -91,13 +91,13 @@ final class RemoteTopics implements Topics {
         }
 
         @Override
-        public List<TopicRecord> newest() {
-            return ask(new Newest(number), Records.class).records();
+        public List<ScannedRecord> newest() {
+            return request(new Newest(number), Records.class).records();
         }
 
         @Override
         public @Nullable String valueType() {
-            String description = ask(new AskType(number), ToEngine.Type.class).description();
+            String description = request(new GetType(number), ToEngine.Type.class).description();
             return description.isEmpty() ? null : description;
         }
 
@@ -128,15 +128,15 @@ final class RemoteTopics implements Topics {
         }
 
         @Override
-        public List<TopicRecord> next() {
-            return isOpen ? ask(next, Records.class).records() : List.of();
+        public List<ScannedRecord> next() {
+            return isOpen ? request(next, Records.class).records() : List.of();
         }
 
         @Override
         public void close() {
             if (isOpen) {
                 isOpen = false;
-                ask(new Close(next.scan()), Done.class);
+                request(new Close(next.scan()), Done.class);
             }
         }
     }

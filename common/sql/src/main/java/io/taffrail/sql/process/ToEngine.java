@@ -1,7 +1,7 @@
 package io.taffrail.sql.process;
 
-import io.taffrail.sql.TopicRecord;
-import io.taffrail.sql.TopicRecord.Header;
+import io.taffrail.sql.ScannedRecord;
+import io.taffrail.sql.ScannedRecord.Header;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +23,7 @@ sealed interface ToEngine {
     record Opened(long records) implements ToEngine {}
 
     /** The next records; empty at the end. */
-    record Records(List<TopicRecord> records) implements ToEngine {}
+    record Records(List<ScannedRecord> records) implements ToEngine {}
 
     /** The description of a topic's newest schema; empty if it has none. */
     record Type(String description) implements ToEngine {}
@@ -31,7 +31,7 @@ sealed interface ToEngine {
     record Done() implements ToEngine {}
 
     /** The statement cannot continue. The parent process keeps the reason. */
-    record Refused() implements ToEngine {}
+    record Rejected() implements ToEngine {}
 
     default void write(WireWriter out) throws IOException {
         switch (this) {
@@ -47,12 +47,12 @@ sealed interface ToEngine {
                 out.kind('O');
                 out.number(records);
             }
-            case Records(List<TopicRecord> records) -> {
+            case Records(List<ScannedRecord> records) -> {
                 out.kind('R');
                 // Records share a few descriptions, which are far longer than they are.
                 List<String> types =
                         records.stream()
-                                .map(TopicRecord::valueType)
+                                .map(ScannedRecord::valueType)
                                 .filter(Objects::nonNull)
                                 .distinct()
                                 .toList();
@@ -64,7 +64,7 @@ sealed interface ToEngine {
                 out.text(description);
             }
             case Done() -> out.kind('D');
-            case Refused() -> out.kind('X');
+            case Rejected() -> out.kind('X');
         }
         out.end();
     }
@@ -81,14 +81,14 @@ sealed interface ToEngine {
             }
             case 'T' -> new Type(in.text());
             case 'D' -> new Done();
-            case 'X' -> new Refused();
+            case 'X' -> new Rejected();
             default ->
                     throw new IOException(
                             "unknown message type " + (int) kind + " for the SQL engine");
         };
     }
 
-    private static void write(WireWriter out, TopicRecord record, List<String> types)
+    private static void write(WireWriter out, ScannedRecord record, List<String> types)
             throws IOException {
         out.number(record.partition());
         out.number(record.offset());
@@ -105,8 +105,8 @@ sealed interface ToEngine {
                 });
     }
 
-    private static TopicRecord record(WireReader in, List<String> types) throws IOException {
-        return new TopicRecord(
+    private static ScannedRecord record(WireReader in, List<String> types) throws IOException {
+        return new ScannedRecord(
                 in.number(),
                 in.longNumber(),
                 in.longNumber(),

@@ -42,6 +42,7 @@ final class WireReader {
 
     /**
      * Waits for the next message.
+     *
      * @throws EOFException if the other process is gone
      */
     char kind() throws IOException {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.sql.EngineLimits;
 import io.taffrail.sql.MemoryTopics;
+import io.taffrail.sql.ScannedRecord.Header;
 import io.taffrail.sql.SqlEngine;
 import io.taffrail.sql.SqlFailure;
-import io.taffrail.sql.TopicRecord.Header;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -73,17 +73,17 @@ class EngineProcessTest {
                     "SHOW TABLES"
                 }) {
             var rows = new JsonRows();
-            JsonAnswer expected;
+            SqlJsonResult expected;
             try (var engine =
                     new SqlEngine(topics, new EngineLimits(MEMORY_BYTES, 1, Path.of("")))) {
                 engine.run(sql, rows);
-                expected = rows.answer(engine.notes());
+                expected = rows.result(engine.notes());
             }
 
-            JsonAnswer answer = answer(sql);
+            SqlJsonResult response = response(sql);
 
-            assertThat(text(answer)).as(sql).isEqualTo(text(expected));
-            assertThat(answer)
+            assertThat(text(response)).as(sql).isEqualTo(text(expected));
+            assertThat(response)
                     .usingRecursiveComparison()
                     .ignoringFields("rows")
                     .isEqualTo(expected);
@@ -92,33 +92,33 @@ class EngineProcessTest {
 
     @Test
     void aTopicsRejectionBecomesTheFailure() {
-        var refusal = new IllegalArgumentException("no right to read it");
+        var rejection = new IllegalArgumentException("no right to read it");
         topics.with(
                 "secret",
                 () -> {
-                    throw refusal;
+                    throw rejection;
                 });
 
-        assertThatThrownBy(() -> answer("SELECT * FROM secret")).isSameAs(refusal);
-        assertThatThrownBy(() -> answer("SELECT * FROM ordrs"))
+        assertThatThrownBy(() -> response("SELECT * FROM secret")).isSameAs(rejection);
+        assertThatThrownBy(() -> response("SELECT * FROM ordrs"))
                 .isInstanceOf(SqlFailure.class)
                 .hasMessageContaining("did you mean orders");
-        assertThat(text(answer("SELECT 1"))).isEqualTo("[1]");
+        assertThat(text(response("SELECT 1"))).isEqualTo("[1]");
     }
 
     /** The engine tracks neither the strings of a vector nor the memory of other code. */
     @Test
     void aStatementThatNeedsTooMuchMemoryIsRejected() {
-        assertThatThrownBy(() -> answer("SELECT repeat('x', 200000) FROM many"))
+        assertThatThrownBy(() -> response("SELECT repeat('x', 200000) FROM many"))
                 .isInstanceOf(SqlFailure.class)
                 .hasMessageStartingWith(SqlFailure.OUT_OF_MEMORY);
-        assertThat(text(answer("SELECT 1"))).isEqualTo("[1]");
+        assertThat(text(response("SELECT 1"))).isEqualTo("[1]");
     }
 
     @Test
     void theProcessExitsWithItsParentEvenWhileItComputes() throws Exception {
         var reads = new AtomicInteger();
-        var isRead = new CompletableFuture<JsonAnswer>();
+        var isRead = new CompletableFuture<SqlJsonResult>();
         topics.with(
                 "factors",
                 () -> {
@@ -129,10 +129,10 @@ class EngineProcessTest {
                     return LongStream.range(0, 1)
                             .mapToObj(i -> MemoryTopics.record(i, "{\"factor\":2}"));
                 });
-        EngineProcess engine = ENGINES.take();
-        CompletableFuture<JsonAnswer> endless =
+        EngineProcess engine = ENGINES.acquire();
+        CompletableFuture<SqlJsonResult> endless =
                 CompletableFuture.supplyAsync(() ->
-                        engine.answer(
+                        engine.execute(
                                 "SELECT sum(a.range * b.range * factor) FROM range(1000000) a, range(1000000) b, factors",
                                 topics));
         CompletableFuture.anyOf(isRead, endless).get(20, TimeUnit.SECONDS);
@@ -144,20 +144,20 @@ class EngineProcessTest {
         assertThat(endless)
                 .failsWithin(5, TimeUnit.SECONDS)
                 .withThrowableThat()
-                .withCauseInstanceOf(EngineEnded.class);
-        ENGINES.giveBack(engine);
+                .withCauseInstanceOf(EngineExitedException.class);
+        ENGINES.release(engine);
     }
 
-    private JsonAnswer answer(String sql) {
-        EngineProcess engine = ENGINES.take();
+    private SqlJsonResult response(String sql) {
+        EngineProcess engine = ENGINES.acquire();
         try {
-            return engine.answer(sql, topics);
+            return engine.execute(sql, topics);
         } finally {
-            ENGINES.giveBack(engine);
+            ENGINES.release(engine);
         }
     }
 
-    private static String text(JsonAnswer answer) {
-        return new String(answer.rows(), StandardCharsets.UTF_8);
+    private static String text(SqlJsonResult response) {
+        return new String(response.rows(), StandardCharsets.UTF_8);
     }
 }

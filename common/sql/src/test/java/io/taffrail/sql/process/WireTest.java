@@ -46,9 +46,9 @@ class WireTest {
 
     @Test
     void aClassIsFoundInItsJarOrDirectory() {
-        assertThat(EngineJvm.place("jar:file:/a%20b/c.jar!/x/Y.class", "x/Y.class"))
+        assertThat(EngineJvm.location("jar:file:/a%20b/c.jar!/x/Y.class", "x/Y.class"))
                 .isEqualTo(Path.of("/a b/c.jar"));
-        assertThat(EngineJvm.place("file:/classes/x/Y.class", "x/Y.class"))
+        assertThat(EngineJvm.location("file:/classes/x/Y.class", "x/Y.class"))
                 .isEqualTo(Path.of("/classes"));
     }
 

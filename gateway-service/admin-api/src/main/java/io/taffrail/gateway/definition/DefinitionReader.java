@@ -34,6 +34,7 @@ public final class DefinitionReader {
 
     /**
      * Returns the topics of {@code {"topics":[…]}}, or the single topic of a file without a list.
+     *
      * @throws IllegalArgumentException with the line and the cause
      */
     public static List<TopicDefinition> read(byte[] utf8) {
@@ -48,17 +49,17 @@ public final class DefinitionReader {
 
     private List<TopicDefinition> file() {
         if (json.nextToken() != JsonToken.START_OBJECT) {
-            throw refused("The file must contain an object such as {\"topics\":[…]}.");
+            throw invalid("The file must contain an object such as {\"topics\":[…]}.");
         }
         if (json.nextToken() == JsonToken.END_OBJECT) {
-            throw refused("The file defines no topics. Use {\"topics\":[…]}.");
+            throw invalid("The file defines no topics. Use {\"topics\":[…]}.");
         }
         if (!json.currentName().equals(TOPICS)) {
             return List.of(topic(json.currentTokenLocation().getLineNr()));
         }
         List<TopicDefinition> topics = list();
         if (json.nextToken() != JsonToken.END_OBJECT) {
-            throw refused(
+            throw invalid(
                     "Unknown field \"%s\" next to \"topics\". Remove it."
                             .formatted(json.currentName()));
         }
@@ -67,12 +68,12 @@ public final class DefinitionReader {
 
     private List<TopicDefinition> list() {
         if (json.nextToken() != JsonToken.START_ARRAY) {
-            throw refused("The field topics must be an array: {\"topics\":[…]}.");
+            throw invalid("The field topics must be an array: {\"topics\":[…]}.");
         }
         List<TopicDefinition> topics = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             if (json.currentToken() != JsonToken.START_OBJECT) {
-                throw refused("Each topic must be an object such as {\"name\":…}.");
+                throw invalid("Each topic must be an object such as {\"name\":…}.");
             }
             int line = line();
             json.nextToken();
@@ -89,35 +90,35 @@ public final class DefinitionReader {
         Map<String, String> settings = null;
         Map<String, Integer> lines = new HashMap<>();
         for (; json.currentToken() != JsonToken.END_OBJECT; json.nextToken()) {
-            String member = json.currentName();
-            requireOnce(lines, member);
+            String field = json.currentName();
+            requireOnce(lines, field);
             json.nextToken();
-            switch (member) {
+            switch (field) {
                 case NAME -> name = name();
-                case PARTITIONS -> partitions = count(member);
-                case REPLICAS -> replicas = count(member);
+                case PARTITIONS -> partitions = count(field);
+                case REPLICAS -> replicas = count(field);
                 case SETTINGS -> settings = settings(lines);
                 default ->
-                        throw refused(
+                        throw invalid(
                                 ("Unknown field \"%s\". The valid fields are name,"
                                                 + " partitions, replicas and settings.")
-                                        .formatted(member));
+                                        .formatted(field));
             }
         }
         if (name == null) {
-            throw refused(line, "The topic that starts on this line has no name.");
+            throw invalid(line, "The topic that starts on this line has no name.");
         }
         return new TopicDefinition(name, partitions, replicas, settings, new Lines(line, lines));
     }
 
     private String name() {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
-            throw refused("The field name must be a string.");
+            throw invalid("The field name must be a string.");
         }
         return json.getString();
     }
 
-    private @Nullable Integer count(String member) {
+    private @Nullable Integer count(String field) {
         if (json.currentToken() == JsonToken.VALUE_NULL) {
             return null;
         }
@@ -125,11 +126,11 @@ public final class DefinitionReader {
                 json.currentToken() == JsonToken.VALUE_NUMBER_INT
                         && COUNT.matcher(json.getString()).matches();
         if (!isCount) {
-            throw refused("The field %s must be a positive integer.".formatted(member));
+            throw invalid("The field %s must be a positive integer.".formatted(field));
         }
         int count = Integer.parseInt(json.getString());
-        if (member.equals(REPLICAS) && count > Short.MAX_VALUE) {
-            throw refused(
+        if (field.equals(REPLICAS) && count > Short.MAX_VALUE) {
+            throw invalid(
                     "The field replicas is %d. The limit is %d.".formatted(count, Short.MAX_VALUE));
         }
         return count;
@@ -140,7 +141,7 @@ public final class DefinitionReader {
             return null;
         }
         if (json.currentToken() != JsonToken.START_OBJECT) {
-            throw refused(
+            throw invalid(
                     "The field settings must be an object such as {\"retention.ms\":\"86400000\"}.");
         }
         Map<String, String> settings = new HashMap<>();
@@ -155,7 +156,7 @@ public final class DefinitionReader {
                 // Same as omitting the setting: the cluster's value applies.
                 case VALUE_NULL -> {}
                 default ->
-                        throw refused(
+                        throw invalid(
                                 "The value of %s must be a string, a number or a boolean."
                                         .formatted(setting));
             }
@@ -163,12 +164,12 @@ public final class DefinitionReader {
         return settings;
     }
 
-    private void requireOnce(Map<String, Integer> lines, String member) {
-        Integer before = lines.putIfAbsent(member, line());
+    private void requireOnce(Map<String, Integer> lines, String field) {
+        Integer before = lines.putIfAbsent(field, line());
         if (before != null) {
-            throw refused(
+            throw invalid(
                     "%s is already defined on line %d. Remove one of the definitions."
-                            .formatted(member, before));
+                            .formatted(field, before));
         }
     }
 
@@ -176,11 +177,11 @@ public final class DefinitionReader {
         return json.currentTokenLocation().getLineNr();
     }
 
-    private IllegalArgumentException refused(String cause) {
-        return refused(line(), cause);
+    private IllegalArgumentException invalid(String cause) {
+        return invalid(line(), cause);
     }
 
-    static IllegalArgumentException refused(int line, String cause) {
+    static IllegalArgumentException invalid(int line, String cause) {
         return new IllegalArgumentException("line " + line + ": " + cause);
     }
 }

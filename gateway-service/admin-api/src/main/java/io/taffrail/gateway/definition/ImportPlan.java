@@ -3,7 +3,7 @@ package io.taffrail.gateway.definition;
 import io.taffrail.gateway.definition.TopicChange.Difference;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
@@ -24,18 +24,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes that make the cluster match the topics of a file. Topics that are not in the file are
  * left unchanged.
+ *
  * @param unchangedCount the number of topics that already match the file
- * @param objections the errors that prevent the import, each with its line; nothing may be changed
- * unless this is empty
+ * @param errors the errors that prevent the import, each with its line; nothing may be changed
+ *     unless this is empty
  */
-public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<String> objections) {
+public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<String> errors) {
 
     public static final String PARTITIONS = "partitions";
     public static final String REPLICAS = "replicas";
 
     public ImportPlan {
         changes = List.copyOf(changes);
-        objections = List.copyOf(objections);
+        errors = List.copyOf(errors);
     }
 
     /**
@@ -45,7 +46,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
             List<TopicDefinition> wanted, MetadataImage image, EffectiveConfigs configs) {
         var planning = new Planning(image, configs);
         wanted.forEach(planning::add);
-        return new ImportPlan(planning.changes, planning.unchangedCount, planning.objections);
+        return new ImportPlan(planning.changes, planning.unchangedCount, planning.errors);
     }
 
     /**
@@ -72,7 +73,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
         private final MetadataImage image;
         private final EffectiveConfigs configs;
         private final List<TopicChange> changes = new ArrayList<>();
-        private final List<String> objections = new ArrayList<>();
+        private final List<String> errors = new ArrayList<>();
 
         /** The file's topics by their name in metrics, to detect collisions. */
         private final Map<String, TopicDefinition> seen = new HashMap<>();
@@ -85,18 +86,19 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
         }
 
         void add(TopicDefinition wanted) {
-            TopicDefinition sound = canonical(wanted);
-            int before = objections.size();
-            TopicImage present = image.topic(sound.name());
-            checkName(sound, present);
-            checkSettings(sound);
-            if (present != null) {
-                checkNumbers(sound, present);
+            TopicDefinition normalized = canonical(wanted);
+            int before = errors.size();
+            TopicImage existing = image.topic(normalized.name());
+            checkName(normalized, existing);
+            checkSettings(normalized);
+            if (existing != null) {
+                checkNumbers(normalized, existing);
             }
-            if (objections.size() > before) {
+            if (errors.size() > before) {
                 return;
             }
-            TopicChange change = present == null ? creation(sound) : change(sound, present);
+            TopicChange change =
+                    existing == null ? creation(normalized) : change(normalized, existing);
             if (change == null) {
                 unchangedCount++;
             } else {
@@ -104,24 +106,24 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
             }
         }
 
-        private void object(TopicDefinition topic, String member, String cause) {
-            int line = topic.lines().of(member);
-            objections.add(line == 0 ? cause : "line " + line + ": " + cause);
+        private void addError(TopicDefinition topic, String field, String cause) {
+            int line = topic.lines().of(field);
+            errors.add(line == 0 ? cause : "line " + line + ": " + cause);
         }
 
-        private void checkName(TopicDefinition topic, @Nullable TopicImage present) {
-            Optional<String> objection = TopicNames.objection(topic.name());
-            if (objection.isPresent()) {
-                object(topic, "name", objection.get());
+        private void checkName(TopicDefinition topic, @Nullable TopicImage existing) {
+            Optional<String> rejection = TopicNames.violation(topic.name());
+            if (rejection.isPresent()) {
+                addError(topic, "name", rejection.get());
                 return;
             }
             boolean isInternal =
-                    present == null
+                    existing == null
                             ? CoordinatedTopics.contains(topic.name())
                                     || topic.name().equals(CanaryTopic.NAME)
-                            : present.internal();
+                            : existing.internal();
             if (isInternal) {
-                object(
+                addError(
                         topic,
                         "name",
                         "%s is an internal topic. Remove it from the file."
@@ -130,7 +132,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
             TopicDefinition other = seen.put(TopicNames.collisionKey(topic.name()), topic);
             if (other != null) {
                 boolean isSame = other.name().equals(topic.name());
-                object(
+                addError(
                         topic,
                         "name",
                         (isSame
@@ -148,31 +150,31 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
             Map<String, String> own = image.configs(ConfigResource.topic(topic.name()));
             Map<String, String> changed = new TreeMap<>(settingsOf(topic));
             changed.entrySet().removeAll(own.entrySet());
-            int before = objections.size();
+            int before = errors.size();
             changed.forEach((name, value) ->
-                    TopicConfigs.refusal(Map.of(name, value))
-                            .ifPresent(refusal -> object(topic, name, refusal.message())));
-            if (!changed.isEmpty() && objections.size() == before) {
+                    TopicConfigs.rejection(Map.of(name, value))
+                            .ifPresent(rejection -> addError(topic, name, rejection.message())));
+            if (!changed.isEmpty() && errors.size() == before) {
                 // Some settings are only invalid in combination.
-                TopicConfigs.refusal(settingsOf(topic))
-                        .map(Rejected::message)
-                        .ifPresent(message -> object(topic, "settings", message));
+                TopicConfigs.rejection(settingsOf(topic))
+                        .map(Rejection::message)
+                        .ifPresent(message -> addError(topic, "settings", message));
             }
         }
 
-        private void checkNumbers(TopicDefinition topic, TopicImage present) {
-            int partitions = present.partitions().size();
+        private void checkNumbers(TopicDefinition topic, TopicImage existing) {
+            int partitions = existing.partitions().size();
             if (topic.partitions() != null && topic.partitions() < partitions) {
-                object(
+                addError(
                         topic,
                         PARTITIONS,
                         ("Topic %s has %d partitions and cannot be reduced to %d."
                                         + " Partitions can only be added.")
                                 .formatted(topic.name(), partitions, topic.partitions()));
             }
-            int replicas = TopicDefinition.replicas(present);
+            int replicas = TopicDefinition.replicas(existing);
             if (topic.replicas() != null && topic.replicas() != replicas) {
-                object(
+                addError(
                         topic,
                         REPLICAS,
                         ("The replication factor of topic %s is %d, and an import"
@@ -191,9 +193,9 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
             return new TopicChange(topic, true, differences, false);
         }
 
-        private @Nullable TopicChange change(TopicDefinition topic, TopicImage present) {
+        private @Nullable TopicChange change(TopicDefinition topic, TopicImage existing) {
             var differences = new ArrayList<Difference>();
-            int partitions = present.partitions().size();
+            int partitions = existing.partitions().size();
             if (topic.partitions() != null && topic.partitions() > partitions) {
                 differences.add(
                         new Difference(PARTITIONS, text(partitions), text(topic.partitions())));
@@ -213,13 +215,14 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                             topic,
                             false,
                             differences,
-                            present.partitions().stream()
+                            existing.partitions().stream()
                                     .flatMap(partition -> partition.replicas().stream())
                                     .distinct()
                                     .map(configs::onBroker)
                                     .anyMatch(each ->
-                                            Retained.of(each, own)
-                                                    .isMoreThan(Retained.of(each, after))));
+                                            EffectiveRetention.of(each, own)
+                                                    .isMoreThan(
+                                                            EffectiveRetention.of(each, after))));
         }
     }
 

@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The change that an import makes to one topic.
+ *
  * @param isNew whether the topic is created
  * @param differences the changed values, starting with the partition count; never empty for an
- * existing topic
+ *     existing topic
  * @param mayDeleteRecords whether retention or compaction keeps less than before
  */
 public record TopicChange(
@@ -22,6 +23,7 @@ public record TopicChange(
 
     /**
      * A count or setting that changes.
+     *
      * @param before null for the cluster default, and for a new topic
      * @param after null for the cluster default
      */

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A topic without its records.
+ *
  * @param partitions the partition count; null keeps the current count, or uses the cluster default
- * for a new topic
+ *     for a new topic
  * @param replicas the replication factor; null as for partitions
  * @param settings all of the topic's overrides; null keeps the current ones
  * @param lines its location in the file
@@ -25,19 +26,20 @@ public record TopicDefinition(
 
     /**
      * The line numbers of a definition in its file, for error messages.
+     *
      * @param first its first line; 0 if it does not come from a file
-     * @param members the lines of its fields and settings
+     * @param fields the lines of its fields and settings
      */
-    public record Lines(int first, Map<String, Integer> members) {
+    public record Lines(int first, Map<String, Integer> fields) {
 
         static final Lines NONE = new Lines(0, Map.of());
 
         public Lines {
-            members = Map.copyOf(members);
+            fields = Map.copyOf(fields);
         }
 
-        int of(String member) {
-            return members.getOrDefault(member, first);
+        int of(String field) {
+            return fields.getOrDefault(field, first);
         }
     }
 

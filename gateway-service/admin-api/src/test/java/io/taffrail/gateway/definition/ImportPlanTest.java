@@ -49,7 +49,7 @@ class ImportPlanTest {
         List<TopicDefinition> file = exported(image);
 
         ImportPlan here = plan(file, image);
-        assertThat(here.objections()).isEmpty();
+        assertThat(here.errors()).isEmpty();
         assertThat(here.changes()).isEmpty();
         assertThat(here.unchangedCount()).isEqualTo(file.size());
 
@@ -66,12 +66,12 @@ class ImportPlanTest {
         MetadataImage before = cluster(random);
         List<TopicDefinition> file = exported(cluster(random));
         ImportPlan plan = plan(file, before);
-        if (!plan.objections().isEmpty()) {
+        if (!plan.errors().isEmpty()) {
             // Only changes that an import never makes are rejected.
-            assertThat(plan.objections())
-                    .allMatch(objection ->
-                            objection.contains("Partitions can only be added")
-                                    || objection.contains("an import cannot change it"));
+            assertThat(plan.errors())
+                    .allMatch(rejection ->
+                            rejection.contains("Partitions can only be added")
+                                    || rejection.contains("an import cannot change it"));
             return;
         }
 
@@ -167,17 +167,17 @@ class ImportPlanTest {
                 "{\"topics\":[{\"name\":\"a\"},~{\"name\":\"a\"}]}|line 2: Topic a is already defined on line 1",
                 "{\"topics\":[{\"name\":\"a.b\"},~{\"name\":\"a_b\"}]}|line 2: Topic a_b collides with the topic on line 1",
             })
-    void anImpossibleChangeIsReportedWithItsLine(String file, String objection) {
+    void anImpossibleChangeIsReportedWithItsLine(String file, String rejection) {
         ImportPlan plan = plan(read(file.replace("~", "\n")), with("orders", 2, Map.of()));
-        assertThat(plan.objections())
+        assertThat(plan.errors())
                 .singleElement()
-                .satisfies(message -> assertThat(message).startsWith(objection));
+                .satisfies(message -> assertThat(message).startsWith(rejection));
     }
 
     @Test
     void aSettingThatOnlyANewerVersionKnowsMayStay() {
         MetadataImage image = with("orders", 1, Map.of("setting.of.tomorrow", "1"));
-        assertThat(plan(exported(image), image).objections()).isEmpty();
+        assertThat(plan(exported(image), image).errors()).isEmpty();
     }
 
     private static ImportPlan plan(List<TopicDefinition> file, MetadataImage image) {

@@ -4,18 +4,18 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.access.ApiAuthorizer;
 import io.taffrail.protocol.access.AuditTrail;
 import io.taffrail.protocol.access.AuditedHandler;
 import io.taffrail.protocol.access.ClientQuotas;
-import io.taffrail.protocol.access.Guard;
-import io.taffrail.protocol.access.Meter;
+import io.taffrail.protocol.access.QuotaEnforcer;
 import io.taffrail.protocol.legacy.LegacyVersions;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.security.NodeSecurity;
+import io.taffrail.protocol.server.AdditionalListener;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.protocol.server.ApiVersionsHandler;
-import io.taffrail.protocol.server.FurtherListener;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.ServerConfig;
 import io.taffrail.protocol.server.SharedListener;
@@ -48,7 +48,7 @@ public final class GatewayListener implements AutoCloseable {
 
     /**
      * @param coordinators the handlers of the gateway's coordinators, which reject requests while
-     * they are loading
+     *     they are loading
      * @param shared the listener of another role in this process, or null
      * @param access this node's access rules
      * @param observer observes the requests if the gateway has its own listener
@@ -70,13 +70,14 @@ public final class GatewayListener implements AutoCloseable {
         this.observer = observer;
         this.security = security;
         if (shared != null) {
-            shared.bring(this.coordinators);
+            shared.register(this.coordinators);
         }
     }
 
     /**
      * Opens the listener once the link has discovered the cluster, which is before the gateway
      * registers.
+     *
      * @return completes when the endpoints to register are known; fails if the port is in use
      */
     public CompletableFuture<Void> open(ControllerLink link) {
@@ -86,7 +87,7 @@ public final class GatewayListener implements AutoCloseable {
                     .thenCompose(_ -> link.discover(security));
         }
         CompletableFuture<Void> discovered = link.discover(security);
-        return config.isWanted() ? discovered.thenRun(() -> listen(link)) : discovered;
+        return config.isEnabled() ? discovered.thenRun(() -> listen(link)) : discovered;
     }
 
     private void listen(ControllerLink link) {
@@ -106,8 +107,9 @@ public final class GatewayListener implements AutoCloseable {
         List<ApiHandler> audited = AuditedHandler.around(handlers, AuditTrail.through(link), clock);
         var quotas = new ClientQuotas(() -> link.image().access());
         router.add(
-                LegacyVersions.before(
-                        Meter.before(Guard.before(audited, link::image), quotas, clock), clock));
+                LegacyVersions.wrap(
+                        QuotaEnforcer.wrap(ApiAuthorizer.wrap(audited, link::image), quotas, clock),
+                        clock));
         try {
             WireServer listening =
                     WireServer.start(
@@ -117,14 +119,15 @@ public final class GatewayListener implements AutoCloseable {
                             observer,
                             access,
                             security::listener);
-            listening.limitConnections(Meter.ofConnections(quotas, clock));
+            listening.limitConnections(QuotaEnforcer.ofConnections(quotas, clock));
             server = listening;
             int port = config.advertisedPort() == 0 ? listening.port() : config.advertisedPort();
             List<Endpoint> all = new ArrayList<>();
             all.add(new Endpoint(Endpoint.KAFKA, config.advertisedHost(), port));
-            for (FurtherListener further : config.furtherListeners()) {
-                int boundPort = listening.listen(further.name(), further.host(), further.port());
-                all.add(further.endpoint(boundPort));
+            for (AdditionalListener additional : config.additionalListeners()) {
+                int boundPort =
+                        listening.listen(additional.name(), additional.host(), additional.port());
+                all.add(additional.endpoint(boundPort));
             }
             endpoints = List.copyOf(all);
         } catch (IOException e) {

@@ -1,18 +1,20 @@
 package io.taffrail.gateway.api;
 
-import io.taffrail.protocol.server.FurtherListener;
+import io.taffrail.protocol.server.AdditionalListener;
 import java.util.List;
 import java.util.Map;
 
 /**
  * The addresses of the gateway's own Kafka listener.
+ *
  * @param host the address to listen on
  * @param port the port to listen on; 0 for a free port, {@link #NONE} for no listener
  * @param advertisedHost the host that clients connect to
  * @param advertisedPort the port that clients connect to; 0 for the bound port
- * @param furtherListeners additional listeners, for clients that reach the gateway by another name
+ * @param additionalListeners additional listeners, for clients that reach the gateway by another
+ *     name
  * @param brokerProperties settings with Kafka's names, which apply unless the cluster overrides
- * them
+ *     them
  */
 public record GatewayListenerConfig(
         int nodeId,
@@ -20,19 +22,19 @@ public record GatewayListenerConfig(
         int port,
         String advertisedHost,
         int advertisedPort,
-        List<FurtherListener> furtherListeners,
+        List<AdditionalListener> additionalListeners,
         Map<String, String> brokerProperties) {
 
     public static final int NONE = -1;
 
     public GatewayListenerConfig {
         if (port != NONE) {
-            FurtherListener.requireReachable("gateway " + nodeId, advertisedHost);
+            AdditionalListener.requireReachable("gateway " + nodeId, advertisedHost);
         }
-        furtherListeners = List.copyOf(furtherListeners);
+        additionalListeners = List.copyOf(additionalListeners);
     }
 
-    boolean isWanted() {
+    boolean isEnabled() {
         return port != NONE;
     }
 }

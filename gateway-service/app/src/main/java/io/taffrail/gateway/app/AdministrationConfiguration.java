@@ -9,13 +9,14 @@ import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagSeries;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.GroupDirectory;
-import io.taffrail.gateway.link.OwnGroups;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.LocalGroups;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.rest.EndpointAliases;
 import io.taffrail.gateway.rest.v2.BrokersController;
 import io.taffrail.gateway.rest.v3.AccountController;
 import io.taffrail.gateway.rest.v3.AclsController;
+import io.taffrail.gateway.rest.v3.AdminRequestReader;
 import io.taffrail.gateway.rest.v3.ApiKeysController;
 import io.taffrail.gateway.rest.v3.BrokerConfigsController;
 import io.taffrail.gateway.rest.v3.BrokerOperationsController;
@@ -39,7 +40,6 @@ import io.taffrail.gateway.rest.v3.QuotasController;
 import io.taffrail.gateway.rest.v3.ReassignmentsController;
 import io.taffrail.gateway.rest.v3.RebalanceController;
 import io.taffrail.gateway.rest.v3.RecordDeletionController;
-import io.taffrail.gateway.rest.v3.RequestReader;
 import io.taffrail.gateway.rest.v3.StrayLogsController;
 import io.taffrail.gateway.rest.v3.TopicConfigsController;
 import io.taffrail.gateway.rest.v3.TopicDefinitionsController;
@@ -133,15 +133,14 @@ class AdministrationConfiguration {
     }
 
     @Bean
-    LagWatch lagWatch(
-            GatewayConfig config, GroupDirectory groups, GroupLags lags, GatewayTime time) {
+    LagWatch lagWatch(GatewayConfig config, GroupAdmin groups, GroupLags lags, GatewayTime time) {
         return new LagWatch(groups, lags, time.clock(), config.lags().readsMax());
     }
 
     @Bean
     LagRounds lagRounds(
             GatewayConfig config,
-            OwnGroups groups,
+            LocalGroups groups,
             GroupLags lags,
             GatewayTime time,
             MeterRegistry meters) {
@@ -160,7 +159,7 @@ class AdministrationConfiguration {
         return new WebMvcConfigurer() {
             @Override
             public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {
-                builder.addCustomConverter(new RequestReader(bodies));
+                builder.addCustomConverter(new AdminRequestReader(bodies));
             }
         };
     }

@@ -31,13 +31,13 @@ public record AlertProperties(
             throw new IllegalArgumentException(
                     "taffrail.alerts.lag requires a topic: also set taffrail.alerts.topic");
         }
-        String objection =
+        String rejection =
                 topic.startsWith("__")
                         ? "names that start with __ are reserved for internal topics"
-                        : topic.isEmpty() ? null : TopicNames.objection(topic).orElse(null);
-        if (objection != null) {
+                        : topic.isEmpty() ? null : TopicNames.violation(topic).orElse(null);
+        if (rejection != null) {
             throw new IllegalArgumentException(
-                    "taffrail.alerts.topic '" + topic + "' is invalid: " + objection);
+                    "taffrail.alerts.topic '" + topic + "' is invalid: " + rejection);
         }
     }
 }

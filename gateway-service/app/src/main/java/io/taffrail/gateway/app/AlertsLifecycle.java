@@ -3,7 +3,7 @@ package io.taffrail.gateway.app;
 import io.taffrail.gateway.alerts.AlertPublisher;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.link.api.LinkedCluster;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.OwnProcess;
 import java.util.concurrent.Executors;
@@ -74,10 +74,10 @@ final class AlertsLifecycle implements SmartLifecycle {
     private void check() {
         String failure;
         try {
-            Rejected error = publisher.check();
+            Rejection error = publisher.check();
             failure = error == null ? "" : error.message();
         } catch (RuntimeException e) {
-            OwnProcess.endIfOutOfMemory(e);
+            OwnProcess.exitIfOutOfMemory(e);
             failure = e.toString();
         }
         if (!failure.isEmpty() && !failure.equals(logged) && isRunning()) {

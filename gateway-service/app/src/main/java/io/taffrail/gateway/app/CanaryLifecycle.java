@@ -32,20 +32,20 @@ final class CanaryLifecycle implements SmartLifecycle {
     private static final int MAILBOX_LIMIT = 100;
     private static final int PERIOD_MS = 1_000;
 
-    private final boolean isWanted;
+    private final boolean isEnabled;
     private final LinkedCluster cluster;
     private final MeterRegistry meters;
     private volatile @Nullable Loop loop;
 
     CanaryLifecycle(GatewayProperties properties, LinkedCluster cluster, MeterRegistry meters) {
-        this.isWanted = properties.canary();
+        this.isEnabled = properties.canary();
         this.cluster = cluster;
         this.meters = meters;
     }
 
     @Override
     public void start() {
-        if (!isWanted) {
+        if (!isEnabled) {
             return;
         }
         Clock clock = Clock.system();
@@ -66,12 +66,12 @@ final class CanaryLifecycle implements SmartLifecycle {
                         clock,
                         new Meters(meters));
         loop = timers;
-        timers.execute(() -> fly(timers, canary));
+        timers.execute(() -> runRound(timers, canary));
     }
 
-    private static void fly(Loop timers, Canary canary) {
+    private static void runRound(Loop timers, Canary canary) {
         // Scheduled first, so that the next round runs even if this one fails.
-        timers.schedule(PERIOD_MS, () -> fly(timers, canary));
+        timers.schedule(PERIOD_MS, () -> runRound(timers, canary));
         canary.tick();
     }
 
@@ -98,11 +98,11 @@ final class CanaryLifecycle implements SmartLifecycle {
 
         private static final double NS_PER_S = 1e9;
 
-        private final Timer came;
+        private final Timer latency;
         private final Counter lost;
 
         Meters(MeterRegistry registry) {
-            this.came =
+            this.latency =
                     Timer.builder("taffrail.canary")
                             .description(
                                     "Time from writing the canary record with acks=all to reading it")
@@ -115,12 +115,12 @@ final class CanaryLifecycle implements SmartLifecycle {
         }
 
         @Override
-        public void onCame(long tookNs) {
-            came.record(tookNs, TimeUnit.NANOSECONDS);
+        public void onArrived(long tookNs) {
+            latency.record(tookNs, TimeUnit.NANOSECONDS);
         }
 
         @Override
-        public void onLost(long ns) {
+        public void onUnavailable(long ns) {
             lost.increment(ns / NS_PER_S);
         }
     }

@@ -39,7 +39,7 @@ public class DashboardConfiguration implements WebMvcConfigurer {
     private static final String API = "v1/";
 
     /** These file names contain a content hash, so their content never changes. */
-    private static final CacheControl FOR_EVER =
+    private static final CacheControl IMMUTABLE =
             CacheControl.maxAge(Duration.ofDays(365)).cachePublic().immutable();
 
     /**
@@ -62,7 +62,7 @@ public class DashboardConfiguration implements WebMvcConfigurer {
     public void addResourceHandlers(ResourceHandlerRegistry registry) {
         registry.addResourceHandler("/ui/assets/**")
                 .addResourceLocations(FILES + "assets/")
-                .setCacheControl(FOR_EVER)
+                .setCacheControl(IMMUTABLE)
                 .resourceChain(false)
                 // Serves the precompressed variants that the build puts next to the files.
                 .addResolver(new EncodedResourceResolver());
@@ -70,29 +70,29 @@ public class DashboardConfiguration implements WebMvcConfigurer {
                 .addResourceLocations(FILES)
                 .setCacheControl(CacheControl.noCache())
                 .resourceChain(false)
-                .addResolver(new PageForAnyAddress())
-                .addTransformer(new PageBelowAnyPath());
+                .addResolver(new PageFallbackResolver())
+                .addTransformer(new RelativeLinkTransformer());
     }
 
     @Bean("/ui/groups/*")
-    PageOfAnyName groupPage() {
-        return new PageOfAnyName(FILES, PAGE, new PageBelowAnyPath());
+    NamedPageHandler groupPage() {
+        return new NamedPageHandler(FILES, PAGE, new RelativeLinkTransformer());
     }
 
     @Bean("/ui/schemas/*")
-    PageOfAnyName subjectPage() {
-        return new PageOfAnyName(FILES, PAGE, new PageBelowAnyPath());
+    NamedPageHandler subjectPage() {
+        return new NamedPageHandler(FILES, PAGE, new RelativeLinkTransformer());
     }
 
     @Bean
-    FilterRegistrationBean<GuardedPage> guardedPage() {
-        var registration = new FilterRegistrationBean<>(new GuardedPage());
+    FilterRegistrationBean<SecurityHeadersFilter> guardedPage() {
+        var registration = new FilterRegistrationBean<>(new SecurityHeadersFilter());
         registration.addUrlPatterns("/ui/*");
         return registration;
     }
 
     /** Resolves to the file if it exists, and otherwise to the page, which routes on the client. */
-    private static final class PageForAnyAddress extends PathResourceResolver {
+    private static final class PageFallbackResolver extends PathResourceResolver {
 
         @Override
         protected @Nullable Resource getResource(String path, Resource location)
@@ -109,7 +109,7 @@ public class DashboardConfiguration implements WebMvcConfigurer {
      * Rewrites the page's {@code /ui/} links as relative paths, so that they also work when a proxy
      * serves the dashboard below another path.
      */
-    static final class PageBelowAnyPath implements ResourceTransformer {
+    static final class RelativeLinkTransformer implements ResourceTransformer {
 
         @Override
         public Resource transform(
@@ -119,19 +119,20 @@ public class DashboardConfiguration implements WebMvcConfigurer {
                 return resource;
             }
             String page = resource.getContentAsString(StandardCharsets.UTF_8);
-            String relative = page.replace("=\"" + ROOT, "=\"" + wayUp(request.getRequestURI()));
+            String relative =
+                    page.replace("=\"" + ROOT, "=\"" + pathToRoot(request.getRequestURI()));
             return new TransformedResource(resource, relative.getBytes(StandardCharsets.UTF_8));
         }
 
         /** The relative path from the given path up to {@code /ui/}. */
-        static String wayUp(String path) {
-            long folders = path.substring(ROOT.length()).chars().filter(c -> c == '/').count();
-            return folders == 0 ? "./" : "../".repeat((int) folders);
+        static String pathToRoot(String path) {
+            long directories = path.substring(ROOT.length()).chars().filter(c -> c == '/').count();
+            return directories == 0 ? "./" : "../".repeat((int) directories);
         }
     }
 
     /** Adds the page's content security policy to all responses below {@code /ui/}. */
-    static final class GuardedPage extends OncePerRequestFilter {
+    static final class SecurityHeadersFilter extends OncePerRequestFilter {
 
         @Override
         protected void doFilterInternal(

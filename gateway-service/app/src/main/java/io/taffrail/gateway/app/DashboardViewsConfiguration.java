@@ -2,7 +2,7 @@ package io.taffrail.gateway.app;
 
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
-import io.taffrail.gateway.app.RecordsConfiguration.DoorSchemas;
+import io.taffrail.gateway.app.RecordsConfiguration.EndpointSchemas;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.canary.CanaryRecords;
 import io.taffrail.gateway.canary.LeaderDrill;
@@ -29,13 +29,13 @@ import io.taffrail.gateway.dashboard.sample.VolumeCounter;
 import io.taffrail.gateway.dashboard.sql.Statements;
 import io.taffrail.gateway.dashboard.trace.RecordTracer;
 import io.taffrail.gateway.lag.GroupLags;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
-import io.taffrail.gateway.link.GroupDirectory;
+import io.taffrail.gateway.link.GroupAdmin;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.TransactionDirectory;
@@ -89,8 +89,9 @@ class DashboardViewsConfiguration {
         Supplier<LagThresholds> thresholds = () -> atStart.in(metadata.image());
         Supplier<Observation> connectors = () -> ConnectorAlerts.of(connect.all());
         Supplier<Observation> all = connectors;
-        if (services.directory() instanceof Answer.Given<WorkQueue.Directory>(var directory)) {
-            Access access = Access.toEverything(new Caller(Principal.node("alerts"), "127.0.0.1"));
+        if (services.directory()
+                instanceof CallResult.Success<WorkQueue.Directory>(var directory)) {
+            Access access = Access.unrestricted(new Caller(Principal.node("alerts"), "127.0.0.1"));
             var queues = new QueueAlerts(directory, access, thresholds, time.clock());
             all = () -> queues.observe().and(connectors.get());
         }
@@ -103,7 +104,7 @@ class DashboardViewsConfiguration {
             ClusterMetadata metadata,
             PartitionReader reader,
             ClusterOperations operations,
-            GroupDirectory groups,
+            GroupAdmin groups,
             BrokerProbe brokers,
             ClusterHistory history,
             TransactionDirectory transactions,
@@ -142,7 +143,7 @@ class DashboardViewsConfiguration {
     SampleController sampleController(
             ClusterMetadata metadata,
             PartitionReader reader,
-            DoorSchemas schemas,
+            EndpointSchemas schemas,
             GatewayTime time) {
         var newest = new NewestRecords(metadata, reader, time.clock());
         return new SampleController(
@@ -153,7 +154,8 @@ class DashboardViewsConfiguration {
     }
 
     @Bean
-    Statements statements(ClusterMetadata metadata, PartitionReader reader, DoorSchemas schemas) {
+    Statements statements(
+            ClusterMetadata metadata, PartitionReader reader, EndpointSchemas schemas) {
         var shares = new MemoryShares(NodeMemory.OF_PROCESS.heapBytes());
         var memory =
                 new MemoryBudget(

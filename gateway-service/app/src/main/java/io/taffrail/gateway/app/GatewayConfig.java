@@ -5,7 +5,7 @@ import io.taffrail.gateway.dashboard.OpenListeners;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.lag.LagLimits;
 import io.taffrail.gateway.produce.ProducerLimits;
-import io.taffrail.gateway.rest.connection.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionLimit;
 import io.taffrail.gateway.stream.FeedLimits;
 import io.taffrail.gateway.ws.SocketLimits;
 import io.taffrail.kernel.config.SettingsReview;
@@ -13,9 +13,10 @@ import java.util.Map;
 
 /**
  * The configuration of a gateway.
+ *
  * @param nodeId 1000 or higher
  * @param brokerProperties settings with Kafka's names, which apply unless the cluster overrides
- * them
+ *     them
  * @param bodyBytesMax the size limit of an HTTP body
  * @param requestBytesMax the total memory for HTTP requests and their responses
  * @param topicCreationTimeoutMs how long a new topic may take to get its leaders
@@ -36,7 +37,7 @@ public record GatewayConfig(
         ProducerLimits producer,
         FeedLimits fetches,
         SocketLimits sockets,
-        ConnectionBound streams,
+        ConnectionLimit streams,
         IndexSpace tableSpace,
         IndexSpace keySpace,
         IndexSpace spoolSpace,

@@ -3,20 +3,20 @@ package io.taffrail.gateway.app;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.api.GatewayListener;
-import io.taffrail.gateway.coordinator.ShardPorts;
+import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.api.CoordinatorHandlers;
 import io.taffrail.gateway.coordinator.api.GroupCoordinator;
 import io.taffrail.gateway.coordinator.api.QueueLoader;
 import io.taffrail.gateway.coordinator.api.TransactionCoordinator;
-import io.taffrail.gateway.idempotency.KeyShards;
+import io.taffrail.gateway.idempotency.IdempotencyPartitions;
 import io.taffrail.gateway.idempotency.api.KeyedWriteHandler;
 import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
+import io.taffrail.gateway.link.GroupAdmin;
 import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.link.Transactions;
@@ -112,7 +112,7 @@ public class GatewayConfiguration {
     }
 
     @Bean
-    GroupDirectory groupDirectory(LinkedCluster cluster) {
+    GroupAdmin groupDirectory(LinkedCluster cluster) {
         return cluster.groupDirectory();
     }
 
@@ -169,7 +169,7 @@ public class GatewayConfiguration {
             NodeAccess access,
             GroupCoordinator groups,
             TransactionCoordinator transactions,
-            KeyShards idempotencyKeys,
+            IdempotencyPartitions idempotencyKeys,
             ObjectProvider<SharedListener> inThisProcess,
             MeterRegistry meters,
             Environment environment,
@@ -202,7 +202,7 @@ public class GatewayConfiguration {
     GroupCoordinator groupCoordinator(GatewayProperties properties, LinkedCluster cluster) {
         var coordinator =
                 new GroupCoordinator(
-                        shardPorts("coordinators", properties, cluster),
+                        coordinatorPorts("coordinators", properties, cluster),
                         properties.brokerProperties());
         cluster.listen(coordinator::follow);
         cluster.listen(new QueueLoader(coordinator, cluster.queueLeaders())::follow);
@@ -215,17 +215,17 @@ public class GatewayConfiguration {
             GatewayProperties properties, LinkedCluster cluster) {
         var coordinator =
                 new TransactionCoordinator(
-                        shardPorts("transactions", properties, cluster),
+                        coordinatorPorts("transactions", properties, cluster),
                         cluster.markers(),
                         properties.brokerProperties());
         cluster.listen(coordinator::follow);
         return coordinator;
     }
 
-    private static ShardPorts shardPorts(
+    private static CoordinatorPorts coordinatorPorts(
             String thread, GatewayProperties properties, LinkedCluster cluster) {
         Clock clock = Clock.system();
-        return new ShardPorts(
+        return new CoordinatorPorts(
                 properties.nodeId(),
                 cluster::nodeEpoch,
                 cluster::image,
@@ -300,7 +300,7 @@ public class GatewayConfiguration {
      */
     private static void halt(Throwable failure) {
         LOG.error("unexpected error in the coordinators; shutting down this gateway", failure);
-        OwnProcess.endBroken();
+        OwnProcess.exitAfterBug();
     }
 
     /** A failed task cannot have corrupted other gateway state, so the gateway keeps running. */

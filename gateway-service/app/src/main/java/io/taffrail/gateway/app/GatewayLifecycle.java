@@ -44,8 +44,8 @@ public final class GatewayLifecycle implements SmartLifecycle {
     private final GatewayNode node;
     private final LinkedCluster cluster;
     private final GatewayListener listener;
-    private final Runnable endCoordinators;
-    private final ObjectProvider<ControllerAddresses> inThisProcess;
+    private final Runnable stopCoordinators;
+    private final ObjectProvider<ControllerAddresses> localControllers;
     private final Environment environment;
     private volatile @Nullable ControllerLink link;
     private volatile @Nullable Loop linkLoop;
@@ -55,15 +55,15 @@ public final class GatewayLifecycle implements SmartLifecycle {
             GatewayNode node,
             LinkedCluster cluster,
             GatewayListener listener,
-            Runnable endCoordinators,
-            ObjectProvider<ControllerAddresses> inThisProcess,
+            Runnable stopCoordinators,
+            ObjectProvider<ControllerAddresses> localControllers,
             Environment environment) {
         this.properties = properties;
         this.node = node;
         this.cluster = cluster;
         this.listener = listener;
-        this.endCoordinators = endCoordinators;
-        this.inThisProcess = inThisProcess;
+        this.stopCoordinators = stopCoordinators;
+        this.localControllers = localControllers;
         this.environment = environment;
     }
 
@@ -80,14 +80,14 @@ public final class GatewayLifecycle implements SmartLifecycle {
                     if (failure == null) {
                         connected.register(List.of());
                     } else {
-                        ServiceStart.end(failure);
+                        ServiceStart.exit(failure);
                     }
                 });
         node.start();
     }
 
     private LinkConfig linkConfig() {
-        ControllerAddresses shared = inThisProcess.getIfAvailable();
+        ControllerAddresses shared = localControllers.getIfAvailable();
         List<NodeAddress> controllers =
                 shared == null
                         ? properties.controllers().stream().map(NodeAddress::parse).toList()
@@ -147,7 +147,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
         }
         listener.close();
         // These parts send requests to other nodes, so they stop before the client.
-        endCoordinators.run();
+        stopCoordinators.run();
         node.close();
         cluster.close();
         Loop started = linkLoop;

@@ -37,7 +37,7 @@ final class GatewayMeters {
         Gauge.builder("taffrail.websocket.sessions.max", sockets, OpenSockets::max)
                 .description("Maximum number of WebSockets")
                 .register(meters);
-        FunctionCounter.builder("taffrail.websocket.refused", sockets, OpenSockets::refused)
+        FunctionCounter.builder("taffrail.websocket.refused", sockets, OpenSockets::rejected)
                 .description("Rejected WebSockets")
                 .register(meters);
         for (CloseReason reason : CloseReason.values()) {
@@ -61,7 +61,7 @@ final class GatewayMeters {
         Gauge.builder("taffrail.http.streams.max", httpStreams, HttpStreams::max)
                 .description("Maximum number of streams")
                 .register(meters);
-        FunctionCounter.builder("taffrail.http.streams.refused", httpStreams, HttpStreams::refused)
+        FunctionCounter.builder("taffrail.http.streams.refused", httpStreams, HttpStreams::rejected)
                 .description("Rejected streams")
                 .register(meters);
         Gauge.builder(
@@ -81,7 +81,7 @@ final class GatewayMeters {
                 .description("Maximum number of REST consumer instances")
                 .register(meters);
         FunctionCounter.builder(
-                        "taffrail.gateway.consumers.refused", pulls, PullConsumers::refusedCount)
+                        "taffrail.gateway.consumers.refused", pulls, PullConsumers::rejectedCount)
                 .description("Rejected REST consumer instances")
                 .register(meters);
         Gauge.builder("taffrail.gateway.consumers.memory", pulls, PullConsumers::takenBytes)

@@ -24,7 +24,7 @@ public final class GatewayNode implements AutoCloseable {
     private final OpenStreams streams;
     private final Tables tables;
     private final Loop timers;
-    private final List<Runnable> regularWork;
+    private final List<Runnable> periodicTasks;
     private volatile boolean isClosed;
 
     GatewayNode(
@@ -44,7 +44,7 @@ public final class GatewayNode implements AutoCloseable {
         this.streams = streams;
         this.tables = tables;
         this.timers = time.timers();
-        this.regularWork =
+        this.periodicTasks =
                 List.of(
                         sockets::tick,
                         subscriptions.fetches()::tick,
@@ -64,7 +64,7 @@ public final class GatewayNode implements AutoCloseable {
 
     private void tick() {
         if (!isClosed) {
-            regularWork.forEach(Runnable::run);
+            periodicTasks.forEach(Runnable::run);
             timers.schedule(TICK_MS, this::tick);
         }
     }
@@ -73,7 +73,7 @@ public final class GatewayNode implements AutoCloseable {
      * Closes WebSockets with a reason, and makes every stream commit and leave its group. Blocks
      * until that is done, for at most a few seconds.
      */
-    public void endStreams() {
+    public void closeStreams() {
         streams.announceEnd();
         sockets.closeAll();
         pulls.close();
@@ -85,7 +85,7 @@ public final class GatewayNode implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        endStreams();
+        closeStreams();
         timers.close();
     }
 }

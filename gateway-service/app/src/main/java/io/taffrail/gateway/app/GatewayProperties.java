@@ -5,21 +5,21 @@ import io.taffrail.gateway.app.signin.SignInMode;
 import io.taffrail.gateway.app.signin.SignInSettings;
 import io.taffrail.gateway.app.signin.SignInSettings.OpenIdClient;
 import io.taffrail.gateway.consume.PullLimits;
+import io.taffrail.gateway.dashboard.AnonymousAccess;
 import io.taffrail.gateway.dashboard.OpenListeners;
-import io.taffrail.gateway.dashboard.Strangers;
 import io.taffrail.gateway.dashboard.connect.ConnectAddress;
 import io.taffrail.gateway.keys.IndexFiles;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.lag.LagLimits;
 import io.taffrail.gateway.origin.AllowedOrigins;
 import io.taffrail.gateway.produce.ProducerLimits;
-import io.taffrail.gateway.rest.connection.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionLimit;
 import io.taffrail.gateway.stream.FeedLimits;
 import io.taffrail.gateway.webhook.AllowList;
 import io.taffrail.gateway.ws.SocketLimits;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.NodeRole;
-import io.taffrail.protocol.server.FurtherListener;
+import io.taffrail.protocol.server.AdditionalListener;
 import io.taffrail.text.TextFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -301,7 +301,7 @@ public record GatewayProperties(
                 kafkaPort,
                 advertisedHost == null ? host : advertisedHost,
                 kafkaAdvertisedPort,
-                FurtherListener.parse(furtherListeners, furtherAdvertised),
+                AdditionalListener.parse(furtherListeners, furtherAdvertised),
                 brokerProperties);
     }
 
@@ -311,7 +311,7 @@ public record GatewayProperties(
      */
     GatewayConfig config(String httpHost, boolean isTransition) {
         var memory = new MemoryShares(NodeMemory.OF_PROCESS.heapBytes());
-        var files = FileShares.ofProcess();
+        var files = FileDescriptorLimits.ofProcess();
         return new GatewayConfig(
                 nodeId,
                 brokerProperties,
@@ -334,7 +334,7 @@ public record GatewayProperties(
                         ringBytes.toBytes(),
                         memory.feedBytes()),
                 new SocketLimits(
-                        ConnectionBound.of(
+                        ConnectionLimit.of(
                                 "sockets",
                                 "taffrail.gateway.sockets-max",
                                 socketsMax,
@@ -344,7 +344,7 @@ public record GatewayProperties(
                         subscriptionsMax,
                         ping.toMillis(),
                         silenceMax.toMillis()),
-                ConnectionBound.of(
+                ConnectionLimit.of(
                         "streams",
                         "taffrail.gateway.streams-max",
                         streamsMax,
@@ -364,8 +364,8 @@ public record GatewayProperties(
                         nodeId,
                         httpHost,
                         kafkaDoor(httpHost).host(),
-                        new Strangers(
-                                brokerProperties, isTransition, signIn.mode()::refusesStrangers)));
+                        new AnonymousAccess(
+                                brokerProperties, isTransition, signIn.mode()::rejectsAnonymous)));
     }
 
     private static int bytes(DataSize size) {

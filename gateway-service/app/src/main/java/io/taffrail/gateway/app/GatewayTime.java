@@ -6,7 +6,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The clock, timers and random source of a gateway, which tests can replace.
+ *
  * @param timers one loop for retries, member heartbeats and periodic tasks; {@link GatewayNode}
- * closes it
+ *     closes it
  */
 public record GatewayTime(Clock clock, Loop timers, RandomGenerator random) {}

@@ -13,7 +13,7 @@ import io.taffrail.gateway.dashboard.live.LiveFeeds;
 import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.link.Accounts;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.origin.AllowedOrigins;
@@ -120,7 +120,7 @@ public class GatewayWebConfiguration {
     @Bean
     WebServerFactoryCustomizer<TomcatServletWebServerFactory> connectionLimits(
             OpenSockets sockets) {
-        int connectionsMax = FileShares.ofProcess().connections(sockets.max());
+        int connectionsMax = FileDescriptorLimits.ofProcess().connections(sockets.max());
         return factory -> {
             factory.setProtocol(GatewayHttpProtocol.class.getName());
             factory.addEngineValves(new HeaderLimitValve());
@@ -174,7 +174,7 @@ public class GatewayWebConfiguration {
      * separately, at a third of the cost.
      */
     @Bean
-    FilterRegistrationBean<ServerHttpObservationFilter> observedDoors(
+    FilterRegistrationBean<ServerHttpObservationFilter> observedEndpoints(
             ObservationRegistry observations) {
         var registration =
                 new FilterRegistrationBean<>(new ServerHttpObservationFilter(observations));
@@ -220,7 +220,8 @@ public class GatewayWebConfiguration {
                         metadata::image,
                         (caller, audit) ->
                                 accounts.change(caller, audit)
-                                        .thenApply(answer -> answer instanceof Answer.Given<?>));
+                                        .thenApply(response ->
+                                                response instanceof CallResult.Success<?>));
         var registration = new FilterRegistrationBean<>(new RouteFilter(trail));
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 6);
         return registration;

@@ -29,7 +29,7 @@ record HealthDetails(HealthEndpointGroup group) implements HealthEndpointGroup {
 
     private static boolean isAuthorized() {
         return RequestContextHolder.getRequestAttributes() != null
-                && HttpCall.callerOfThread().objectionOnCluster(Operation.DESCRIBE) == null;
+                && HttpCall.callerOfThread().rejectionOnCluster(Operation.DESCRIBE) == null;
     }
 
     @Override

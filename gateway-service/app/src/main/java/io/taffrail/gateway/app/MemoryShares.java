@@ -3,6 +3,7 @@ package io.taffrail.gateway.app;
 /**
  * The gateway's memory limits for clients, as fractions of the heap. They leave enough memory for
  * the rest of the process even when all of them are reached.
+ *
  * @param heapBytes the maximum heap size
  */
 public record MemoryShares(long heapBytes) {

@@ -2,14 +2,14 @@ package io.taffrail.gateway.app;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.taffrail.gateway.app.signin.SignIn;
+import io.taffrail.gateway.app.signin.HttpAuthentication;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.lag.LagWatch;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterHistory;
@@ -40,7 +40,7 @@ import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.Tables;
-import io.taffrail.gateway.transaction.Admission;
+import io.taffrail.gateway.transaction.AtomicWriteValidator;
 import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.gateway.ws.SocketServices;
@@ -77,19 +77,19 @@ class RecordsConfiguration {
     }
 
     /** The schemas available to the HTTP endpoints. */
-    record DoorSchemas(KnownSchemas known) {}
+    record EndpointSchemas(KnownSchemas known) {}
 
     /** Empty if the gateway has no registry. */
     @Bean
-    DoorSchemas doorSchemas(ObjectProvider<KnownSchemas> registry) {
-        return new DoorSchemas(registry.getIfAvailable(() -> KnownSchemas.NONE));
+    EndpointSchemas httpSchemas(ObjectProvider<KnownSchemas> registry) {
+        return new EndpointSchemas(registry.getIfAvailable(() -> KnownSchemas.NONE));
     }
 
     @Bean(destroyMethod = "")
     BatchingProducer batchingProducer(
             GatewayConfig config,
             ClusterMetadata metadata,
-            DoorSchemas schemas,
+            EndpointSchemas schemas,
             TopicDirectory topics,
             Tables tables,
             PartitionReader reader,
@@ -137,7 +137,7 @@ class RecordsConfiguration {
     WritePipeline writePipeline(
             TopicDirectory topics,
             BatchingProducer producer,
-            Admission admission,
+            AtomicWriteValidator admission,
             TransactionPool transactions,
             KeyedSender keyed,
             BodyReader bodies,
@@ -154,7 +154,7 @@ class RecordsConfiguration {
 
     @Bean
     RecordsController recordsController(
-            Cluster cluster, WritePipeline pipeline, DoorSchemas schemas, GatewayTime time) {
+            Cluster cluster, WritePipeline pipeline, EndpointSchemas schemas, GatewayTime time) {
         return new RecordsController(cluster, pipeline, schemas.known(), time.clock());
     }
 
@@ -173,7 +173,8 @@ class RecordsConfiguration {
     }
 
     @Bean
-    SharedFetches sharedFetches(GatewayConfig config, PartitionReader reader, DoorSchemas schemas) {
+    SharedFetches sharedFetches(
+            GatewayConfig config, PartitionReader reader, EndpointSchemas schemas) {
         return new SharedFetches(reader, schemas.known(), config.fetches());
     }
 
@@ -184,7 +185,7 @@ class RecordsConfiguration {
             ClusterMetadata metadata,
             PartitionReader reader,
             TopicDirectory topics,
-            DoorSchemas schemas,
+            EndpointSchemas schemas,
             GatewayTime time) {
         return new Tables(
                 metadata,
@@ -229,17 +230,17 @@ class RecordsConfiguration {
             ObjectProvider<WorkQueue.Directory> queues,
             ClusterMetadata metadata,
             ClusterForUsers cluster,
-            DoorSchemas schemas,
+            EndpointSchemas schemas,
             RequestMemory memory,
             OpenStreams streams,
             GatewayTime time) {
         WorkQueue.Directory directory = queues.getIfAvailable();
         return new QueueServices(
                 directory == null
-                        ? Answer.refused(
+                        ? CallResult.failure(
                                 ErrorCode.UNSUPPORTED_VERSION,
                                 "this gateway's cluster does not support queues")
-                        : Answer.of(directory),
+                        : CallResult.of(directory),
                 metadata,
                 cluster,
                 schemas.known(),
@@ -262,13 +263,13 @@ class RecordsConfiguration {
     SocketUpgrades socketUpgrades(
             GatewayConfig config,
             WritePipeline pipeline,
-            Admission admission,
+            AtomicWriteValidator admission,
             TransactionPool transactions,
             Subscriptions subscriptions,
             GroupServices groups,
             QueueServices queues,
             LagWatch lags,
-            SignIn signIn,
+            HttpAuthentication signIn,
             OpenSockets sockets,
             GatewayTime time,
             MeterRegistry meters) {
@@ -347,7 +348,10 @@ class RecordsConfiguration {
 
     @Bean
     PeerClient peerClient(
-            GatewayConfig config, SignIn signIn, WebServerTls tls, Environment environment) {
+            GatewayConfig config,
+            HttpAuthentication signIn,
+            WebServerTls tls,
+            Environment environment) {
         return new PeerClient(
                 config.nodeId(),
                 signIn.proofs(),

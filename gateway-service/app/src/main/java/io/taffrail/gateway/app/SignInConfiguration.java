@@ -2,16 +2,16 @@ package io.taffrail.gateway.app;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.taffrail.gateway.access.CallerRights;
-import io.taffrail.gateway.access.WorkTime;
+import io.taffrail.gateway.access.CallerPermissions;
+import io.taffrail.gateway.access.RequestTimeSampler;
 import io.taffrail.gateway.app.routes.BodyGuard;
 import io.taffrail.gateway.app.routes.RouteGuard;
 import io.taffrail.gateway.app.signin.ClusterSecret;
+import io.taffrail.gateway.app.signin.HttpAuthentication;
+import io.taffrail.gateway.app.signin.HttpAuthenticationFilter;
+import io.taffrail.gateway.app.signin.RequestQuotaFilter;
 import io.taffrail.gateway.app.signin.SessionController;
-import io.taffrail.gateway.app.signin.SignIn;
-import io.taffrail.gateway.app.signin.SignInFilter;
 import io.taffrail.gateway.app.signin.TokensController;
-import io.taffrail.gateway.app.signin.WorkFilter;
 import io.taffrail.gateway.http.ProxyErrors;
 import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.gateway.link.Accounts;
@@ -52,14 +52,15 @@ class SignInConfiguration {
     static final String TRANSITION = "taffrail.security.transition";
 
     @Bean
-    CallerRights callerRights(NodeAccess rules, ClusterMetadata metadata, GatewayTime time) {
-        return new CallerRights(rules, () -> metadata.image().access(), time.clock());
+    CallerPermissions callerPermissions(
+            NodeAccess rules, ClusterMetadata metadata, GatewayTime time) {
+        return new CallerPermissions(rules, () -> metadata.image().access(), time.clock());
     }
 
     @Bean
-    SignIn signIn(
+    HttpAuthentication signIn(
             GatewayProperties properties,
-            CallerRights rights,
+            CallerPermissions rights,
             ClusterMetadata metadata,
             ClusterForUsers ports,
             GatewayTime time,
@@ -67,12 +68,12 @@ class SignInConfiguration {
             Environment environment) {
         @Nullable Path secret =
                 Binder.get(environment).bind(ClusterSecret.SETTING, Path.class).orElse(null);
-        Counter refused =
+        Counter rejected =
                 Counter.builder("taffrail.http.sign.in.refused")
                         .description("HTTP requests with an invalid password, key or token")
                         .register(meters);
         var accounts = new Accounts(metadata, ports);
-        return new SignIn(
+        return new HttpAuthentication(
                 properties
                         .signIn()
                         .settings(
@@ -83,17 +84,17 @@ class SignInConfiguration {
                 ClusterSecret.read(secret, accounts),
                 new Passwords(time.clock()),
                 time.clock(),
-                refused);
+                rejected);
     }
 
     /** Suppresses the warning about a non-loopback address if authentication is required. */
     @Bean
-    GuardedHttp guardedHttp(SignIn signIn) {
-        return signIn::isAsked;
+    GuardedHttp guardedHttp(HttpAuthentication signIn) {
+        return signIn::isEnabled;
     }
 
     @Bean
-    TokensController tokensForPages(SignIn signIn, GatewayTime time) {
+    TokensController tokensForPages(HttpAuthentication signIn, GatewayTime time) {
         return new TokensController(signIn, time.clock());
     }
 
@@ -104,10 +105,10 @@ class SignInConfiguration {
 
     /** Runs after the origin filter. */
     @Bean
-    FilterRegistrationBean<SignInFilter> everyRequest(
-            SignIn signIn, ObjectProvider<SocketUpgrades> upgrades) {
+    FilterRegistrationBean<HttpAuthenticationFilter> everyRequest(
+            HttpAuthentication signIn, ObjectProvider<SocketUpgrades> upgrades) {
         // Filters are created with the web server, before the services that WebSockets use.
-        SignInFilter filter =
+        HttpAuthenticationFilter filter =
                 signIn.filter(
                         RouteTable::mayBeOpen,
                         (call, problem) -> upgrades.getObject().reject(call, problem));
@@ -117,10 +118,10 @@ class SignInConfiguration {
     }
 
     @Bean
-    FilterRegistrationBean<WorkFilter> everyWork(GatewayTime time) {
-        var work = new WorkTime(time.timers(), time.clock());
+    FilterRegistrationBean<RequestQuotaFilter> everyWork(GatewayTime time) {
+        var work = new RequestTimeSampler(time.timers(), time.clock());
         var registration =
-                new FilterRegistrationBean<>(new WorkFilter(work, RouteTable::mayBeOpen));
+                new FilterRegistrationBean<>(new RequestQuotaFilter(work, RouteTable::mayBeOpen));
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 3);
         return registration;
     }
@@ -130,10 +131,10 @@ class SignInConfiguration {
     FilterRegistrationBean<Filter> pathOfErrors() {
         Filter filter =
                 (request, response, _) ->
-                        ProxyErrors.answerByPath(
+                        ProxyErrors.respondByPath(
                                 (HttpServletRequest) request,
                                 (HttpServletResponse) response,
-                                UnknownPaths.nothingAt(RouteTable.ERRORS));
+                                UnknownPaths.unknownPath(RouteTable.ERRORS));
         var registration = new FilterRegistrationBean<>(filter);
         registration.addUrlPatterns(RouteTable.ERRORS);
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 4);

@@ -30,7 +30,7 @@ public final class StreamShutdown implements SmartLifecycle {
     @Override
     public void stop() {
         isRunning = false;
-        node.endStreams();
+        node.closeStreams();
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.app.RecordsConfiguration.RecordsIn;
+import io.taffrail.gateway.idempotency.IdempotencyPartitions;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
-import io.taffrail.gateway.idempotency.KeyShards;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.KeyedWrites;
@@ -17,7 +17,7 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.write.KeyedSender;
 import io.taffrail.gateway.rest.write.TransactionsServlet;
 import io.taffrail.gateway.rest.write.WritePipeline;
-import io.taffrail.gateway.transaction.Admission;
+import io.taffrail.gateway.transaction.AtomicWriteValidator;
 import io.taffrail.gateway.transaction.TransactionLimits;
 import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.transaction.TransactionPorts;
@@ -84,8 +84,9 @@ class TransactionsConfiguration {
     }
 
     @Bean
-    Admission admission(TopicDirectory topics, BatchingProducer producer, GatewayTime time) {
-        return new Admission(topics, producer, time.clock());
+    AtomicWriteValidator admission(
+            TopicDirectory topics, BatchingProducer producer, GatewayTime time) {
+        return new AtomicWriteValidator(topics, producer, time.clock());
     }
 
     @Bean
@@ -95,15 +96,15 @@ class TransactionsConfiguration {
 
     /** The idempotency keys that this gateway holds. */
     @Bean
-    KeyShards keyShards(
+    IdempotencyPartitions keyPartitions(
             GatewayConfig config,
             ClusterMetadata metadata,
             PartitionReader reader,
             TopicDirectory topics,
             TransactionPorts ports,
             MeterRegistry meters) {
-        var shards =
-                new KeyShards(
+        var partitions =
+                new IdempotencyPartitions(
                         ports,
                         reader,
                         config.nodeId(),
@@ -112,19 +113,22 @@ class TransactionsConfiguration {
                                         .topicLong(
                                                 IdempotencyTopic.NAME, TopicConfigs.RETENTION_MS),
                         config.keySpace());
-        Gauge.builder("taffrail.idempotency.keys", shards, KeyShards::keyCount)
+        Gauge.builder("taffrail.idempotency.keys", partitions, IdempotencyPartitions::keyCount)
                 .description("Idempotency keys held by this gateway")
                 .register(meters);
-        Gauge.builder("taffrail.idempotency.memory", shards, KeyShards::keyBytes)
+        Gauge.builder("taffrail.idempotency.memory", partitions, IdempotencyPartitions::keyBytes)
                 .description("Memory used by idempotency keys")
                 .baseUnit("bytes")
                 .register(meters);
-        Gauge.builder("taffrail.idempotency.memory.max", shards, KeyShards::keyBytesMax)
+        Gauge.builder(
+                        "taffrail.idempotency.memory.max",
+                        partitions,
+                        IdempotencyPartitions::keyBytesMax)
                 .description("Memory limit for idempotency keys")
                 .baseUnit("bytes")
                 .register(meters);
-        metadata.listen(shards::follow);
-        return shards;
+        metadata.listen(partitions::follow);
+        return partitions;
     }
 
     @Bean
@@ -133,7 +137,7 @@ class TransactionsConfiguration {
             ClusterMetadata metadata,
             ClusterAdmin admin,
             TransactionPorts ports,
-            KeyShards own,
+            IdempotencyPartitions own,
             KeyedWrites others,
             TopicDirectory topics,
             RecordsIn recordsIn,

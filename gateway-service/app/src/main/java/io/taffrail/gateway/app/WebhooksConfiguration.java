@@ -4,12 +4,12 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.taffrail.gateway.access.CallerRights;
-import io.taffrail.gateway.app.signin.SignIn;
+import io.taffrail.gateway.access.CallerPermissions;
+import io.taffrail.gateway.app.signin.HttpAuthentication;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.delivery.Attempt;
+import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
-import io.taffrail.gateway.delivery.Outcome;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.webhook.WebhookEndpoint;
@@ -37,8 +37,8 @@ class WebhooksConfiguration {
     WebhookWorkers webhookWorkers(
             GatewayProperties properties,
             QueueServices queues,
-            CallerRights rights,
-            SignIn signIn,
+            CallerPermissions permissions,
+            HttpAuthentication signIn,
             MeterRegistry meters) {
         var memory =
                 new DeliveryMemory(
@@ -48,7 +48,7 @@ class WebhooksConfiguration {
                         new WebhookServices(
                                 properties.nodeId(),
                                 queues,
-                                rights,
+                                permissions,
                                 signIn::unauthenticated,
                                 new AllowList(properties.webhookTargets()),
                                 new SystemResolver(),
@@ -75,7 +75,7 @@ class WebhooksConfiguration {
                         .serviceLevelObjectives(Buckets.REQUESTS)
                         .register(meters);
         List<Counter> byOutcome =
-                Stream.of(Outcome.values())
+                Stream.of(AttemptOutcome.values())
                         .map(outcome ->
                                 Counter.builder("taffrail.webhook.attempts")
                                         .description("Webhook requests by outcome")

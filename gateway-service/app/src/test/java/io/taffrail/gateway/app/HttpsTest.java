@@ -43,12 +43,12 @@ class HttpsTest {
     private static TestCertificate alice;
     private static SecuredGateway secured;
 
-    @TempDir static Path folder;
+    @TempDir static Path directory;
 
     @BeforeAll
     static void start() throws Exception {
-        first = TestCertificate.make(folder, "first", "/CN=first");
-        alice = TestCertificate.make(folder, "alice", "/CN=alice");
+        first = TestCertificate.make(directory, "first", "/CN=first");
+        alice = TestCertificate.make(directory, "alice", "/CN=alice");
         var settings = new HashMap<>(first.ofServer());
         settings.put("server.ssl.trust-certificate", "file:" + alice.certificate());
         settings.put("server.ssl.client-auth", "want");
@@ -131,7 +131,7 @@ class HttpsTest {
 
     @Test
     void inTransitionThePortAlsoServesPlaintext() throws Exception {
-        TestCertificate own = TestCertificate.make(folder, "transition", "/CN=transition");
+        TestCertificate own = TestCertificate.make(directory, "transition", "/CN=transition");
         var settings = new HashMap<>(own.ofServer());
         settings.put("taffrail.security.transition", "true");
         String text = "x".repeat(200_000);
@@ -209,9 +209,9 @@ class HttpsTest {
 
     @Test
     void aNewCertificateIsPresentedWithoutARestart() throws Exception {
-        TestCertificate second = TestCertificate.make(folder, "second", "/CN=second");
-        Path kept = Files.copy(first.certificate(), folder.resolve("kept.crt"));
-        Path keptKey = Files.copy(first.key(), folder.resolve("kept.key"));
+        TestCertificate second = TestCertificate.make(directory, "second", "/CN=second");
+        Path kept = Files.copy(first.certificate(), directory.resolve("kept.crt"));
+        Path keptKey = Files.copy(first.key(), directory.resolve("kept.key"));
         try {
             replace(second.certificate(), first.certificate());
             replace(second.key(), first.key());

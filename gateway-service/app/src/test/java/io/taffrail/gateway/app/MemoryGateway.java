@@ -1,7 +1,7 @@
 package io.taffrail.gateway.app;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.link.MemoryBrokers;
 import io.taffrail.gateway.link.MemoryCluster;
@@ -14,8 +14,8 @@ import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.kernel.config.NodeAccess;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
@@ -96,7 +96,7 @@ public final class MemoryGateway implements AutoCloseable {
         KeyedWrites otherGateways() {
             return (gateway, _, _) ->
                     CompletableFuture.completedFuture(
-                            Answer.refused(
+                            CallResult.failure(
                                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                     "there is no gateway " + gateway));
         }
@@ -166,8 +166,8 @@ public final class MemoryGateway implements AutoCloseable {
 
     public int addSchema(String subject, SchemaType type, String text) {
         return switch (context.getBean(KnownSchemas.class).register(subject, type, text)) {
-            case Answer.Given<KnownSchema>(KnownSchema schema) -> schema.id();
-            case Answer.Refused<KnownSchema>(Rejected why) ->
+            case CallResult.Success<KnownSchema>(KnownSchema schema) -> schema.id();
+            case CallResult.Failure<KnownSchema>(Rejection why) ->
                     throw new IllegalArgumentException(why.message());
         };
     }

@@ -19,9 +19,11 @@ public record TestCertificate(Path certificate, Path key) {
     /**
      * @param subject such as {@code /CN=alice}
      */
-    public static TestCertificate make(Path folder, String name, String subject) throws Exception {
+    public static TestCertificate make(Path directory, String name, String subject)
+            throws Exception {
         var made =
-                new TestCertificate(folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+                new TestCertificate(
+                        directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
         Path pkcs12 = made.pkcs12();
         String command =
                 """
@@ -39,11 +41,11 @@ public record TestCertificate(Path certificate, Path key) {
         int code =
                 new ProcessBuilder("sh", "-c", command)
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("openssl.log").toFile())
+                        .redirectOutput(directory.resolve("openssl.log").toFile())
                         .start()
                         .waitFor();
         if (code != 0) {
-            throw new IllegalStateException(Files.readString(folder.resolve("openssl.log")));
+            throw new IllegalStateException(Files.readString(directory.resolve("openssl.log")));
         }
         return made;
     }

@@ -38,13 +38,13 @@ class CloudEventsTest {
     void anEventInUtf16IsStoredInUtf8WithAMatchingContentType() throws Exception {
         gateway.cluster().addTopic("wide", 1);
         String event = "{\"specversion\":\"1.0\",\"id\":\"é\",\"source\":\"/s\",\"type\":\"t\"}";
-        var answer =
+        var response =
                 http.post(
                         "/topics/wide/records",
                         ("\ufeff" + event).getBytes(StandardCharsets.UTF_16LE),
                         "Content-Type",
                         "application/cloudevents+json; charset=utf-16");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         assertThat(http.records("wide"))
                 .contains(event, "application/cloudevents+json; charset=UTF-8");
     }
@@ -52,8 +52,8 @@ class CloudEventsTest {
     @Test
     void anEventInBinaryModeIsStoredWithItsAttributesAsHeaders() throws Exception {
         gateway.cluster().addTopic("binary", 1);
-        var answer = postBinary("/topics/binary/records", "{\"a\":1}", "ce-subject", "7%2C5");
-        assertThat(answer.statusCode()).isEqualTo(201);
+        var response = postBinary("/topics/binary/records", "{\"a\":1}", "ce-subject", "7%2C5");
+        assertThat(response.statusCode()).isEqualTo(201);
         assertThat(http.records("binary"))
                 .contains("\"key\":null,\"value\":{\"a\":1}")
                 .contains("\"ce_id\":\"1\"", "\"ce_source\":\"/shop\"", "\"ce_type\":\"order\"")
@@ -68,8 +68,8 @@ class CloudEventsTest {
     @Test
     void aStructuredEventRoundTrips() throws Exception {
         gateway.cluster().addTopic("structured", 1);
-        var answer = http.post("/topics/structured/records", EVENT, "Content-Type", STRUCTURED);
-        assertThat(answer.statusCode()).isEqualTo(201);
+        var response = http.post("/topics/structured/records", EVENT, "Content-Type", STRUCTURED);
+        assertThat(response.statusCode()).isEqualTo(201);
         assertThat(http.records("structured"))
                 .contains("\"headers\":{\"content-type\":\"" + STRUCTURED + "\"}");
         assertThat(events("structured")).isEqualTo("[" + EVENT + "]\n");
@@ -78,14 +78,14 @@ class CloudEventsTest {
     @Test
     void aBatchBecomesOneRecordPerEvent() throws Exception {
         gateway.cluster().addTopic("batch", 1);
-        var answer =
+        var response =
                 http.post(
                         "/topics/batch/records",
                         "[" + EVENT + "," + EVENT + "]",
                         "Content-Type",
                         BATCH);
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body()).contains("\"offset\":1").endsWith("\"ok\":2,\"failed\":0}\n");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).contains("\"offset\":1").endsWith("\"ok\":2,\"failed\":0}\n");
         assertThat(http.post("/topics/batch/records", "[]", "Content-Type", BATCH).body())
                 .isEqualTo("{\"results\":[],\"ok\":0,\"failed\":0}\n");
         assertThat(events("batch")).isEqualTo("[" + EVENT + "," + EVENT + "]\n");
@@ -94,9 +94,10 @@ class CloudEventsTest {
     @Test
     void oneInvalidEventRejectsTheWholeBatch() throws Exception {
         gateway.cluster().addTopic("half", 1);
-        var answer = http.post("/topics/half/records", "[" + EVENT + ",{}]", "Content-Type", BATCH);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body())
+        var response =
+                http.post("/topics/half/records", "[" + EVENT + ",{}]", "Content-Type", BATCH);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
                 .contains("\"error_code\":40003", "event 1: specversion is missing");
         assertThat(http.records("half")).startsWith("{\"records\":[]");
     }

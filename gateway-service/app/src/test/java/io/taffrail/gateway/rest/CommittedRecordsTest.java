@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.gateway.ws.SocketProbe;
@@ -68,7 +68,7 @@ class CommittedRecordsTest {
                 .produce(
                         new TopicPartition(topic, 0),
                         TransactionalLog.batch(producer, 0, text),
-                        Acks.ALL,
+                        ProduceAcks.ALL,
                         1_000)
                 .join();
     }
@@ -90,7 +90,8 @@ class CommittedRecordsTest {
         "records?search=%22e%22,text/event-stream",
         "partitions/0/records?offset=0,application/json"
     })
-    void aReadReturnsCommittedRecordsUnlessItRequestsAll(String path, String type) throws Exception {
+    void aReadReturnsCommittedRecordsUnlessItRequestsAll(String path, String type)
+            throws Exception {
         String url = "/topics/mixed/" + path;
         var committed = http.get(url, "Accept", type);
         assertThat(committed.statusCode()).as(committed.body()).isEqualTo(200);
@@ -206,9 +207,9 @@ class CommittedRecordsTest {
                                 "two",
                                 "{\"format\":\"json\",\"auto.offset.reset\":\"earliest\",\"isolation.level\":\"read_uncommitted\"}"))
                 .contains("\"offset\":2", "\"offset\":7");
-        var refused =
+        var rejected =
                 http.post("/consumers/three", "{\"isolation.level\":\"some\"}", "Content-Type", V2);
-        assertThat(refused.body()).contains("read_committed or read_uncommitted");
+        assertThat(rejected.body()).contains("read_committed or read_uncommitted");
     }
 
     private static String polled(String group, String settings) throws Exception {
@@ -290,8 +291,8 @@ class CommittedRecordsTest {
                 "/topics/mixed/partitions/0/offsets"
             })
     void anUnknownIsolationIsRejectedWithTheValidNames(String path) throws Exception {
-        var refused = http.get(path + (path.contains("?") ? "&" : "?") + "isolation=read");
-        assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(refused.body()).contains("isolation=read", "committed or uncommitted");
+        var rejected = http.get(path + (path.contains("?") ? "&" : "?") + "isolation=read");
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(rejected.body()).contains("isolation=read", "committed or uncommitted");
     }
 }

@@ -2,9 +2,9 @@ package io.taffrail.gateway.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.app.FileShares;
+import io.taffrail.gateway.app.FileDescriptorLimits;
 import io.taffrail.gateway.app.MemoryShares;
-import io.taffrail.gateway.rest.connection.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionLimit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -16,26 +16,26 @@ class ConnectionBoundTest {
 
     @Test
     void theDefaultLimitDependsOnTheHeap() {
-        ConnectionBound bound = sockets(null, 500, 1_000);
+        ConnectionLimit bound = sockets(null, 500, 1_000);
         assertThat(bound.max()).isEqualTo(500);
-        assertThat(bound.refusal().status()).isEqualTo(503);
-        assertThat(bound.refusal().detail()).contains("500 sockets", "TAFFRAIL_HEAP", SETTING);
+        assertThat(bound.rejection().status()).isEqualTo(503);
+        assertThat(bound.rejection().detail()).contains("500 sockets", "TAFFRAIL_HEAP", SETTING);
     }
 
     @Test
     void aConfiguredLimitAppliesRegardlessOfTheHeap() {
-        ConnectionBound bound = sockets(700, 500, 1_000);
+        ConnectionLimit bound = sockets(700, 500, 1_000);
         assertThat(bound.max()).isEqualTo(700);
-        assertThat(bound.refusal().status()).isEqualTo(429);
-        assertThat(bound.refusal().detail()).contains("700 sockets", SETTING);
+        assertThat(bound.rejection().status()).isEqualTo(429);
+        assertThat(bound.rejection().detail()).contains("700 sockets", SETTING);
     }
 
     @Test
     void theFileDescriptorLimitCapsAConfiguredLimit() {
-        ConnectionBound bound = sockets(2_000, 500, 1_000);
+        ConnectionLimit bound = sockets(2_000, 500, 1_000);
         assertThat(bound.max()).isEqualTo(1_000);
-        assertThat(bound.refusal().status()).isEqualTo(503);
-        assertThat(bound.refusal().detail()).contains("1000 sockets", "ulimit -n");
+        assertThat(bound.rejection().status()).isEqualTo(503);
+        assertThat(bound.rejection().detail()).contains("1000 sockets", "ulimit -n");
     }
 
     @Test
@@ -47,12 +47,12 @@ class ConnectionBoundTest {
 
     @Test
     void fileDescriptorsAreReservedForRejectedConnectionsAndLogs() {
-        var files = new FileShares(20_000);
+        var files = new FileDescriptorLimits(20_000);
         int connections = files.connections(files.sockets());
         assertThat(connections).isGreaterThan(files.sockets()).isLessThan(20_000);
     }
 
-    private static ConnectionBound sockets(@Nullable Integer given, int inHeap, int inFiles) {
-        return ConnectionBound.of("sockets", SETTING, given, inHeap, inFiles);
+    private static ConnectionLimit sockets(@Nullable Integer given, int inHeap, int inFiles) {
+        return ConnectionLimit.of("sockets", SETTING, given, inHeap, inFiles);
     }
 }

@@ -44,7 +44,7 @@ class IdempotencyKeyTest {
     void theLimitCountsTheHeadersThatEveryRecordRepeats() throws Exception {
         gateway.cluster().addTopic("repeated", 1);
         var batch =
-                new Door(
+                new Api(
                         "/topics/{t}/records",
                         "1\n".repeat(10_000),
                         10_000,
@@ -60,7 +60,7 @@ class IdempotencyKeyTest {
     }
 
     /** A request with records for a topic. */
-    private record Door(String path, String body, int records, String... headers) {
+    private record Api(String path, String body, int records, String... headers) {
 
         HttpResponse<String> post(String topic, String key, String... more) throws Exception {
             List<String> all = new ArrayList<>(List.of("Idempotency-Key", key));
@@ -78,40 +78,40 @@ class IdempotencyKeyTest {
         }
     }
 
-    static Stream<Door> doors() {
+    static Stream<Api> doors() {
         return Stream.of(
-                new Door("/topics/{t}/records", "any body", 1),
-                new Door(
+                new Api("/topics/{t}/records", "any body", 1),
+                new Api(
                         "/topics/{t}/records",
                         "1\n2\n3\n",
                         3,
                         "Content-Type",
                         "application/x-ndjson"),
-                new Door(
+                new Api(
                         "/topics/{t}/records",
                         "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\"}",
                         1,
                         "Content-Type",
                         "application/cloudevents+json"),
-                new Door(
+                new Api(
                         "/topics/{t}/records",
                         "[{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\"}]",
                         1,
                         "Content-Type",
                         "application/cloudevents-batch+json"),
-                new Door(
+                new Api(
                         "/topics/{t}",
                         "{\"records\":[{\"value\":1},{\"value\":2}]}",
                         2,
                         "Content-Type",
                         "application/vnd.kafka.json.v2+json"),
-                new Door(
+                new Api(
                         CLUSTER + "{t}/records",
                         "{\"value\":{\"type\":\"JSON\",\"data\":1}}{\"value\":{\"type\":\"JSON\",\"data\":2}}",
                         2,
                         "Content-Type",
                         "application/json"),
-                new Door(
+                new Api(
                         CLUSTER + "{t}/records:batch",
                         "{\"entries\":[{\"id\":\"1\",\"value\":{\"type\":\"JSON\",\"data\":1}}]}",
                         1,
@@ -121,11 +121,11 @@ class IdempotencyKeyTest {
 
     @ParameterizedTest
     @MethodSource("doors")
-    void aRetryGetsTheSameResponseAsTheFirstRequest(Door door) throws Exception {
-        String topic = "door-" + Math.abs(door.toString().hashCode());
-        HttpResponse<String> first = door.post(topic, "k-1");
-        HttpResponse<String> again = door.post(topic, "k-1");
-        HttpResponse<String> other = door.post(topic, "k-2");
+    void aRetryGetsTheSameResponseAsTheFirstRequest(Api api) throws Exception {
+        String topic = "door-" + Math.abs(api.toString().hashCode());
+        HttpResponse<String> first = api.post(topic, "k-1");
+        HttpResponse<String> again = api.post(topic, "k-1");
+        HttpResponse<String> other = api.post(topic, "k-2");
 
         assertThat(first.statusCode()).as(first.body()).isBetween(200, 207);
         assertThat(first.headers().firstValue("Idempotency-Replayed")).isEmpty();
@@ -134,14 +134,14 @@ class IdempotencyKeyTest {
         assertThat(again.body()).isEqualTo(first.body());
         assertThat(other.body()).isNotEqualTo(first.body());
         assertThat(gateway.transactions().committed(HttpProbe.partition(topic)))
-                .hasSize(2 * door.records());
+                .hasSize(2 * api.records());
     }
 
     @ParameterizedTest
     @MethodSource("doors")
-    void aWriteOfRecordsRejectsConditions(Door door) throws Exception {
+    void aWriteOfRecordsRejectsConditions(Api api) throws Exception {
         for (String header : List.of("If-Match", "If-None-Match")) {
-            HttpResponse<String> response = door.post("unconditional", "k", header, "*");
+            HttpResponse<String> response = api.post("unconditional", "k", header, "*");
             assertThat(response.statusCode()).isEqualTo(400);
             assertThat(response.body()).contains("does not support " + header);
         }
@@ -207,14 +207,14 @@ class IdempotencyKeyTest {
         }
     }
 
-    static Stream<Door> withSchemas() {
+    static Stream<Api> withSchemas() {
         String[] json = {"Content-Type", "application/json"};
         return Stream.of(
-                new Door("/topics/{t}/records", "7", 1),
-                new Door("/topics/{t}", "{\"records\":[{\"value\":7}]}", 1, json),
-                new Door("/transactions", "{\"records\":[{\"topic\":\"{t}\",\"value\":7}]}", 1),
-                new Door(CLUSTER + "{t}/records", "{\"value\":{\"data\":7}}", 1, json),
-                new Door(
+                new Api("/topics/{t}/records", "7", 1),
+                new Api("/topics/{t}", "{\"records\":[{\"value\":7}]}", 1, json),
+                new Api("/transactions", "{\"records\":[{\"topic\":\"{t}\",\"value\":7}]}", 1),
+                new Api(CLUSTER + "{t}/records", "{\"value\":{\"data\":7}}", 1, json),
+                new Api(
                         CLUSTER + "{t}/records:batch",
                         "{\"entries\":[{\"id\":\"1\",\"value\":{\"data\":7}}]}",
                         1,
@@ -223,11 +223,11 @@ class IdempotencyKeyTest {
 
     @ParameterizedTest
     @MethodSource("withSchemas")
-    void aRetryIsNotValidatedAgainstANewerSchema(Door door) throws Exception {
-        String topic = "evolved-" + Math.abs(door.toString().hashCode());
+    void aRetryIsNotValidatedAgainstANewerSchema(Api api) throws Exception {
+        String topic = "evolved-" + Math.abs(api.toString().hashCode());
         gateway.cluster().addTopic(topic, 1);
         gateway.addSchema(topic + "-value", "\"int\"");
-        HttpResponse<String> first = door.post(topic, "k-1");
+        HttpResponse<String> first = api.post(topic, "k-1");
         http.send(
                 "PUT",
                 "/config/" + topic + "-value",
@@ -236,21 +236,21 @@ class IdempotencyKeyTest {
                 "application/json");
         gateway.addSchema(topic + "-value", "\"boolean\"");
 
-        HttpResponse<String> again = door.post(topic, "k-1");
+        HttpResponse<String> again = api.post(topic, "k-1");
 
         assertThat(again.statusCode()).as(again.body()).isEqualTo(first.statusCode());
         assertThat(again.body()).contains("\"offset\":0");
         assertThat(again.headers().firstValue("Idempotency-Replayed")).hasValue("true");
-        assertThat(door.post(topic, "k-2").statusCode()).isEqualTo(422);
+        assertThat(api.post(topic, "k-2").statusCode()).isEqualTo(422);
     }
 
     @Test
     void parametersOfAKeyAreIgnored() throws Exception {
-        var door = new Door("/topics/{t}/records", "x", 1);
-        door.post("parameters", "k");
+        var api = new Api("/topics/{t}/records", "x", 1);
+        api.post("parameters", "k");
 
         assertThat(
-                        door.post("parameters", "\"k\"; a;b=\"c;d\";e=?1")
+                        api.post("parameters", "\"k\"; a;b=\"c;d\";e=?1")
                                 .headers()
                                 .firstValue("Idempotency-Replayed"))
                 .hasValue("true");
@@ -258,19 +258,19 @@ class IdempotencyKeyTest {
 
     @Test
     void aQuotedKeyIsTheSameKey() throws Exception {
-        var door = new Door("/topics/{t}/records", "x", 1);
-        door.post("quoted", "a\\b");
+        var api = new Api("/topics/{t}/records", "x", 1);
+        api.post("quoted", "a\\b");
 
-        assertThat(door.post("quoted", "\"a\\\\b\"").headers().firstValue("Idempotency-Replayed"))
+        assertThat(api.post("quoted", "\"a\\\\b\"").headers().firstValue("Idempotency-Replayed"))
                 .hasValue("true");
     }
 
     @Test
     void aKeyIsScopedToItsTopic() throws Exception {
-        var door = new Door("/topics/{t}/records", "x", 1);
-        door.post("one", "same");
+        var api = new Api("/topics/{t}/records", "x", 1);
+        api.post("one", "same");
 
-        HttpResponse<String> other = door.post("two", "same");
+        HttpResponse<String> other = api.post("two", "same");
 
         assertThat(other.headers().firstValue("Idempotency-Replayed")).isEmpty();
         assertThat(other.statusCode()).isEqualTo(201);
@@ -278,12 +278,11 @@ class IdempotencyKeyTest {
 
     @Test
     void aDifferentRequestWithTheSameKeyIsRejected() throws Exception {
-        var door = new Door("/topics/{t}/records", "x", 1);
-        door.post("reused", "k");
+        var api = new Api("/topics/{t}/records", "x", 1);
+        api.post("reused", "k");
 
-        HttpResponse<String> otherBody =
-                new Door("/topics/{t}/records", "y", 1).post("reused", "k");
-        HttpResponse<String> otherRecord = door.post("reused", "k", "Kafka-Key", "a");
+        HttpResponse<String> otherBody = new Api("/topics/{t}/records", "y", 1).post("reused", "k");
+        HttpResponse<String> otherRecord = api.post("reused", "k", "Kafka-Key", "a");
 
         assertThat(otherBody.statusCode()).isEqualTo(422);
         assertThat(otherBody.body()).contains("Idempotency-Key", "new key");
@@ -292,13 +291,13 @@ class IdempotencyKeyTest {
 
     @Test
     void invalidKeysAreRejected() throws Exception {
-        var door = new Door("/topics/{t}/records", "x", 1);
+        var api = new Api("/topics/{t}/records", "x", 1);
         for (String key : List.of("", "\"\"", "\"open", "k".repeat(256))) {
-            HttpResponse<String> answer = door.post("wrong", key);
-            assertThat(answer.statusCode()).as(key).isEqualTo(400);
-            assertThat(answer.body()).contains("Idempotency-Key");
+            HttpResponse<String> response = api.post("wrong", key);
+            assertThat(response.statusCode()).as(key).isEqualTo(400);
+            assertThat(response.body()).contains("Idempotency-Key");
         }
-        assertThat(new Door("/topics/{t}/records?acks=0", "x", 1).post("wrong", "k").statusCode())
+        assertThat(new Api("/topics/{t}/records?acks=0", "x", 1).post("wrong", "k").statusCode())
                 .isEqualTo(400);
     }
 
@@ -306,18 +305,18 @@ class IdempotencyKeyTest {
     void aRejectedRequestWritesNothingAndLeavesItsKeyUnused() throws Exception {
         gateway.cluster().addTopic("late", 1);
         String lines = "{\"value\":1}\n{\"value\":2,\"partition\":7}\n";
-        HttpResponse<String> refused =
-                new Door(
+        HttpResponse<String> rejected =
+                new Api(
                                 "/topics/{t}/records?mode=record",
                                 lines,
                                 2,
                                 "Content-Type",
                                 "application/x-ndjson")
                         .post("late", "k");
-        HttpResponse<String> corrected = new Door("/topics/{t}/records", "x", 1).post("late", "k");
+        HttpResponse<String> corrected = new Api("/topics/{t}/records", "x", 1).post("late", "k");
 
-        assertThat(refused.statusCode()).isEqualTo(404);
-        assertThat(refused.body()).contains("record 1");
+        assertThat(rejected.statusCode()).isEqualTo(404);
+        assertThat(rejected.body()).contains("record 1");
         assertThat(corrected.statusCode()).isEqualTo(201);
         assertThat(gateway.transactions().committed(HttpProbe.partition("late"))).hasSize(1);
     }
@@ -326,9 +325,9 @@ class IdempotencyKeyTest {
     void retriableErrorsAreRetried() throws Exception {
         gateway.cluster().addTopic("moving", 1);
         gateway.cluster()
-                .refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.LEADER_NOT_AVAILABLE);
+                .rejectNext(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.LEADER_NOT_AVAILABLE);
 
-        assertThat(new Door("/topics/{t}/records", "x", 1).post("moving", "k").statusCode())
+        assertThat(new Api("/topics/{t}/records", "x", 1).post("moving", "k").statusCode())
                 .isEqualTo(201);
     }
 
@@ -352,7 +351,7 @@ class IdempotencyKeyTest {
     @Test
     void anEmptyBatchStoresItsKey() throws Exception {
         String type = "application/cloudevents-batch+json";
-        var empty = new Door("/topics/{t}/records", "[ ]\n", 0, "Content-Type", type);
+        var empty = new Api("/topics/{t}/records", "[ ]\n", 0, "Content-Type", type);
 
         HttpResponse<String> first = empty.post("empty", type);
 

@@ -52,9 +52,9 @@ class LongBodiesTest {
     @Test
     void eachLineOfALargeUploadHasItsResultInOrder() throws Exception {
         gateway.cluster().addTopic("long", 1);
-        var answer = http.post("/topics/long/records", lines(), NDJSON);
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body())
+        var response = http.post("/topics/long/records", lines(), NDJSON);
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body())
                 .startsWith("{\"results\":[{\"partition\":0,\"offset\":0,")
                 .contains("},{\"partition\":0,\"offset\":" + (LINES - 1) + ",")
                 .endsWith("],\"ok\":" + LINES + ",\"failed\":0}\n");
@@ -65,20 +65,20 @@ class LongBodiesTest {
     @Test
     void aLargeUploadWithAnInvalidLastLineWritesNothing() throws Exception {
         gateway.cluster().addTopic("bad", 1);
-        var answer = http.post("/topics/bad/records", lines() + "{\"n\":", NDJSON);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("line " + (LINES + 1));
+        var response = http.post("/topics/bad/records", lines() + "{\"n\":", NDJSON);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("line " + (LINES + 1));
         assertThat(http.records("bad")).startsWith("{\"records\":[],");
     }
 
     @Test
     void aClusterThatRejectsWritesIsTriedOnceForALargeUpload() throws Exception {
         gateway.cluster().addTopic("refusing", 1);
-        gateway.cluster().refuseNext(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
-        var answer = http.post("/topics/refusing/records", lines(), NDJSON);
-        assertThat(answer.statusCode()).isEqualTo(503);
-        assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
-        assertThat(answer.body()).endsWith("],\"ok\":0,\"failed\":" + LINES + "}\n");
+        gateway.cluster().rejectNext(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
+        var response = http.post("/topics/refusing/records", lines(), NDJSON);
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
+        assertThat(response.body()).endsWith("],\"ok\":0,\"failed\":" + LINES + "}\n");
         assertThat(http.records("refusing")).startsWith("{\"records\":[],");
     }
 
@@ -115,10 +115,10 @@ class LongBodiesTest {
             String head =
                     "POST /topics/small/records HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2000000\r\n\r\n";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
-            var answer =
+            var response =
                     new BufferedReader(
                             new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-            assertThat(answer.readLine()).startsWith("HTTP/1.1 413");
+            assertThat(response.readLine()).startsWith("HTTP/1.1 413");
         }
     }
 
@@ -126,13 +126,13 @@ class LongBodiesTest {
     void aStreamMayHaveLongLines() throws Exception {
         gateway.cluster().addTopic("streamed", 1);
         byte[] body = ("z".repeat(300_000) + "\n").repeat(3).getBytes(StandardCharsets.UTF_8);
-        var answer =
+        var response =
                 http.send(
                         "POST",
                         "/topics/streamed/records",
                         BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body)),
                         NDJSON);
-        assertThat(answer.body()).endsWith("{\"summary\":{\"ok\":3,\"failed\":0}}\n");
+        assertThat(response.body()).endsWith("{\"summary\":{\"ok\":3,\"failed\":0}}\n");
     }
 
     private static void assertIsJson(String text) {

@@ -55,24 +55,24 @@ class ManyUploadsTest {
                             NDJSON);
             uploads.add(HttpProbe.CLIENT.sendAsync(request, BodyHandlers.ofString()));
         }
-        int refusedCount = UPLOADS - 1 - WAITING_MAX;
-        await().until(() -> meter("waiting") == WAITING_MAX && meter("refused") == refusedCount);
+        int rejectedCount = UPLOADS - 1 - WAITING_MAX;
+        await().until(() -> meter("waiting") == WAITING_MAX && meter("refused") == rejectedCount);
         assertThat(http.records("uploads")).as("a short page meanwhile").contains("first");
 
         gateway.cluster().releaseWrites();
         int served = 0;
         for (CompletableFuture<HttpResponse<String>> upload : uploads) {
-            HttpResponse<String> answer = upload.join();
-            if (answer.statusCode() == 503) {
-                assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
-                assertThat(answer.body()).contains("taffrail.gateway.request-bytes-max");
+            HttpResponse<String> response = upload.join();
+            if (response.statusCode() == 503) {
+                assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
+                assertThat(response.body()).contains("taffrail.gateway.request-bytes-max");
             } else {
-                assertThat(answer.statusCode()).isEqualTo(200);
-                assertThat(answer.body()).endsWith("],\"ok\":" + LINES + ",\"failed\":0}\n");
+                assertThat(response.statusCode()).isEqualTo(200);
+                assertThat(response.body()).endsWith("],\"ok\":" + LINES + ",\"failed\":0}\n");
                 served++;
             }
         }
-        assertThat(served).isEqualTo(UPLOADS - refusedCount);
+        assertThat(served).isEqualTo(UPLOADS - rejectedCount);
         assertThat(gateway.cluster().batches(HttpProbe.partition("uploads")).getLast().lastOffset())
                 .as("the first record, and all lines of those that were served")
                 .isEqualTo((long) served * LINES);

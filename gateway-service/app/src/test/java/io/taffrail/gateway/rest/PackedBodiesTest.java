@@ -46,13 +46,13 @@ class PackedBodiesTest {
     @ValueSource(strings = {"gzip", "zstd", "GZIP", "Zstd", "identity"})
     void aCompressedBodyIsStoredDecompressed(String encoding) throws Exception {
         String value = "packed with " + encoding;
-        var answer =
+        var response =
                 http.post(
                         "/topics/packed/records",
                         pack(encoding, value.getBytes(StandardCharsets.UTF_8)),
                         "Content-Encoding",
                         encoding);
-        assertThat(answer.statusCode()).isEqualTo(201);
+        assertThat(response.statusCode()).isEqualTo(201);
         assertThat(http.records("packed")).contains('"' + value + '"');
     }
 
@@ -60,17 +60,17 @@ class PackedBodiesTest {
     @ValueSource(strings = {"gzip", "zstd"})
     void aStreamOfLinesMayBeCompressed(String encoding) throws Exception {
         byte[] body = pack(encoding, "1\n2\n3\n".getBytes(StandardCharsets.UTF_8));
-        var answer = stream(encoding, body);
-        assertThat(answer).endsWith("{\"summary\":{\"ok\":3,\"failed\":0}}\n");
+        var response = stream(encoding, body);
+        assertThat(response).endsWith("{\"summary\":{\"ok\":3,\"failed\":0}}\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
     void aBodyThatDoesNotMatchItsEncodingIsABadRequest(String encoding) throws Exception {
-        var answer =
+        var response =
                 http.post("/topics/packed/records", "plain text", "Content-Encoding", encoding);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("Content-Encoding: " + encoding);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("Content-Encoding: " + encoding);
     }
 
     @ParameterizedTest
@@ -78,16 +78,16 @@ class PackedBodiesTest {
     void aTruncatedCompressedBodyIsABadRequest(String encoding) throws Exception {
         byte[] whole = pack(encoding, "cut in the middle of it".getBytes(StandardCharsets.UTF_8));
         byte[] half = Arrays.copyOf(whole, whole.length - 6);
-        var answer = http.post("/topics/packed/records", half, "Content-Encoding", encoding);
-        assertThat(answer.statusCode()).isEqualTo(400);
+        var response = http.post("/topics/packed/records", half, "Content-Encoding", encoding);
+        assertThat(response.statusCode()).isEqualTo(400);
         assertThat(http.records("packed")).doesNotContain("cut in the middle");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
     void aStreamThatDoesNotMatchItsEncodingEndsWithAnError(String encoding) throws Exception {
-        String answer = stream(encoding, "1\n2\n".getBytes(StandardCharsets.UTF_8));
-        assertThat(answer)
+        String response = stream(encoding, "1\n2\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(response)
                 .contains("\"error\":{\"error_code\":400")
                 .endsWith("{\"summary\":{\"ok\":0,\"failed\":0}}\n");
     }
@@ -97,9 +97,9 @@ class PackedBodiesTest {
     void aBodyThatDecompressesBeyondTheLimitIsTooLarge(String encoding) throws Exception {
         byte[] bomb = pack(encoding, new byte[BODY_BYTES_MAX + 1]);
         assertThat(bomb.length).isLessThan(BODY_BYTES_MAX / 100);
-        var answer = http.post("/topics/packed/records", bomb, "Content-Encoding", encoding);
-        assertThat(answer.statusCode()).isEqualTo(413);
-        assertThat(answer.body()).contains(Integer.toString(BODY_BYTES_MAX));
+        var response = http.post("/topics/packed/records", bomb, "Content-Encoding", encoding);
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.body()).contains(Integer.toString(BODY_BYTES_MAX));
     }
 
     @ParameterizedTest
@@ -113,8 +113,8 @@ class PackedBodiesTest {
         "'',ISO-8859-1,; charset=iso-8859-1",
         "'',windows-1252,;Charset=\"windows-1252\""
     })
-    void linesAreReadInAnyCharsetAndLineEnding(String mark, Charset charset, @Nullable String declared)
-            throws Exception {
+    void linesAreReadInAnyCharsetAndLineEnding(
+            String mark, Charset charset, @Nullable String declared) throws Exception {
         String topic = "saved" + Math.abs(Objects.hash(mark, charset, declared));
         gateway.cluster().addTopic(topic, 1);
         String type = "application/x-ndjson" + (declared == null ? "" : declared);
@@ -138,9 +138,10 @@ class PackedBodiesTest {
     void textInAnUndeclaredCharsetIsRejectedWithItsPosition() throws Exception {
         byte[] body = "{\"a\":1}\n{\"a\":\"é\"}\n{\"a\":3}\n".getBytes(StandardCharsets.ISO_8859_1);
         String path = "/topics/packed/records";
-        var answer = http.post(path, body, "Content-Type", "application/x-ndjson");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("line 2, column 7: byte 0xE9 is not UTF-8", "charset=");
+        var response = http.post(path, body, "Content-Type", "application/x-ndjson");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
+                .contains("line 2, column 7: byte 0xE9 is not UTF-8", "charset=");
         assertThat(stream("identity", body))
                 .contains("line 2, column 7")
                 .endsWith("{\"summary\":{\"ok\":2,\"failed\":1}}\n");
@@ -161,10 +162,10 @@ class PackedBodiesTest {
             })
     void aLineThatBeginsAsJsonMustBeJson(String line, String message) throws Exception {
         byte[] body = ("[INFO] 1 started\n" + line + "\n").getBytes(StandardCharsets.UTF_8);
-        var answer =
+        var response =
                 http.post("/topics/packed/records", body, "Content-Type", "application/x-ndjson");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains(message);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains(message);
         assertThat(stream("identity", body))
                 .contains(message)
                 .endsWith("{\"summary\":{\"ok\":1,\"failed\":1}}\n");
@@ -228,27 +229,27 @@ class PackedBodiesTest {
 
     @Test
     void aContentLengthAboveTheLimitIsTooLarge() throws Exception {
-        var answer = http.post("/topics/packed/records", new byte[BODY_BYTES_MAX + 1]);
-        assertThat(answer.statusCode()).isEqualTo(413);
-        assertThat(answer.headers().firstValue("Content-Type"))
+        var response = http.post("/topics/packed/records", new byte[BODY_BYTES_MAX + 1]);
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.headers().firstValue("Content-Type"))
                 .hasValue("application/problem+json");
     }
 
     @Test
     void aBodyOfUnknownLengthIsTooLargeOnceItExceedsTheLimit() throws Exception {
         byte[] body = new byte[BODY_BYTES_MAX + 1];
-        var answer =
+        var response =
                 http.send(
                         "POST",
                         "/topics/packed/records",
                         BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body)));
-        assertThat(answer.statusCode()).isEqualTo(413);
+        assertThat(response.statusCode()).isEqualTo(413);
     }
 
     @Test
     void anUnknownEncodingIs415ForAStreamToo() throws Exception {
         for (String type : new String[] {"text/plain", "application/x-ndjson"}) {
-            var answer =
+            var response =
                     http.send(
                             "POST",
                             "/topics/packed/records",
@@ -258,14 +259,14 @@ class PackedBodiesTest {
                             type,
                             "Content-Encoding",
                             "br");
-            assertThat(answer.statusCode()).isEqualTo(415);
-            assertThat(answer.body()).contains("gzip, zstd or none");
+            assertThat(response.statusCode()).isEqualTo(415);
+            assertThat(response.body()).contains("gzip, zstd or none");
         }
     }
 
     private static String stream(String encoding, byte[] body)
             throws IOException, InterruptedException {
-        var answer =
+        var response =
                 http.send(
                         "POST",
                         "/topics/packed/records",
@@ -274,8 +275,8 @@ class PackedBodiesTest {
                         "application/x-ndjson",
                         "Content-Encoding",
                         encoding);
-        assertThat(answer.statusCode()).isEqualTo(200);
-        return answer.body();
+        assertThat(response.statusCode()).isEqualTo(200);
+        return response.body();
     }
 
     private static byte[] pack(String encoding, byte[] plain) throws IOException {

@@ -58,16 +58,16 @@ class ProduceEndpointTest {
     @Test
     void aBodyIsOneRecordWhoseOffsetIsReturned() throws Exception {
         gateway.cluster().addTopic("single", 1);
-        var answer =
+        var response =
                 http.post(
                         "/topics/single/records",
                         "a=1&b=2",
                         "Content-Type",
                         "application/x-www-form-urlencoded");
-        assertThat(answer.statusCode()).isEqualTo(201);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(201);
+        assertThat(response.body())
                 .startsWith("{\"topic\":\"single\",\"partition\":0,\"offset\":0,\"timestamp\":\"");
-        assertThat(answer.headers().firstValue("Location"))
+        assertThat(response.headers().firstValue("Location"))
                 .hasValue("/topics/single/partitions/0/records?offset=0");
         assertThat(http.records("single")).contains("\"value\":\"a=1&b=2\"");
     }
@@ -114,7 +114,7 @@ class ProduceEndpointTest {
     @Test
     void keyPartitionTimestampAndHeadersComeFromHttpHeaders() throws Exception {
         gateway.cluster().addTopic("dressed", 3);
-        var answer =
+        var response =
                 http.post(
                         "/topics/dressed/records",
                         "{\"a\": 1.0}",
@@ -126,7 +126,7 @@ class ProduceEndpointTest {
                         "2026-11-20T10:00:00.123Z",
                         "Kafka-Header-Trace",
                         "t1");
-        assertThat(answer.body())
+        assertThat(response.body())
                 .contains("\"partition\":2")
                 .contains("\"timestamp\":\"2026-11-20T10:00:00.123Z\"");
         assertThat(http.records("dressed"))
@@ -138,10 +138,10 @@ class ProduceEndpointTest {
     @Test
     void recordMetadataMayAlsoBeInTheQuery() throws Exception {
         gateway.cluster().addTopic("query", 2);
-        var answer =
+        var response =
                 http.post(
                         "/topics/query/records?key=k%202&partition=1&timestamp=1700000000000", "x");
-        assertThat(answer.body())
+        assertThat(response.body())
                 .contains("\"partition\":1")
                 .contains("\"timestamp\":\"2023-11-14T22:13:20.000Z\"");
         assertThat(http.records("query")).contains("\"key\":\"k 2\"");
@@ -151,8 +151,8 @@ class ProduceEndpointTest {
     void invalidRecordMetadataIsABadRequest() throws Exception {
         gateway.cluster().addTopic("wrong", 1);
         for (String query : List.of("partition=-1", "partition=x", "timestamp=soon", "acks=2")) {
-            var answer = http.post("/topics/wrong/records?" + query, "x");
-            assertThat(answer.statusCode()).as(query).isEqualTo(400);
+            var response = http.post("/topics/wrong/records?" + query, "x");
+            assertThat(response.statusCode()).as(query).isEqualTo(400);
         }
         assertThat(http.post("/topics/wrong/records?partition=7", "x").statusCode()).isEqualTo(404);
     }
@@ -189,7 +189,7 @@ class ProduceEndpointTest {
                 .contains("\"key\":\"k1\",\"value\":null")
                 .contains("\"key\":\"k2\",\"value\":null");
         assertThat(http.send("DELETE", "/topics/tombs/records", BodyPublishers.noBody()))
-                .satisfies(answer -> assertThat(answer.statusCode()).isEqualTo(400));
+                .satisfies(response -> assertThat(response.statusCode()).isEqualTo(400));
         assertThat(http.post("/topics/tombs/records", "x", "Kafka-Tombstone", "true").statusCode())
                 .isEqualTo(400);
     }
@@ -197,9 +197,9 @@ class ProduceEndpointTest {
     @Test
     void eachLineIsAValue() throws Exception {
         gateway.cluster().addTopic("lines", 1);
-        var answer = http.post("/topics/lines/records", "1\n\n{\"a\":2}\r\nthree", type(NDJSON));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body())
+        var response = http.post("/topics/lines/records", "1\n\n{\"a\":2}\r\nthree", type(NDJSON));
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body())
                 .contains("\"offset\":0", "\"offset\":2")
                 .endsWith("],\"ok\":3,\"failed\":0}\n");
         assertThat(http.records("lines")).contains("\"value\":1", "{\"a\":2}", "\"three\"");
@@ -208,7 +208,7 @@ class ProduceEndpointTest {
     @Test
     void theRequestsKeyAndHeadersApplyToEachLine() throws Exception {
         gateway.cluster().addTopic("keyed-lines", 2);
-        var answer =
+        var response =
                 http.post(
                         "/topics/keyed-lines/records?partition=1",
                         "started\nready",
@@ -218,7 +218,7 @@ class ProduceEndpointTest {
                         "web-1",
                         "Kafka-Header-Trace",
                         "t1");
-        assertThat(answer.body()).contains("\"partition\":1", "\"ok\":2");
+        assertThat(response.body()).contains("\"partition\":1", "\"ok\":2");
         assertThat(http.records("keyed-lines"))
                 .containsPattern("(?i)\"web-1\",\"value\":\"started\",\"headers\":\\{\"trace\"")
                 .containsPattern("(?i)\"web-1\",\"value\":\"ready\",\"headers\":\\{\"trace\"");
@@ -227,13 +227,13 @@ class ProduceEndpointTest {
     @Test
     void inRecordModeEachLineIsAnEnvelope() throws Exception {
         gateway.cluster().addTopic("envelopes", 2);
-        var answer =
+        var response =
                 http.post(
                         "/topics/envelopes/records?mode=record",
                         "{\"key\":\"k\",\"value\":1,\"partition\":1,\"headers\":{\"h\":\"v\"}}\n"
                                 + "{\"value\":null,\"partition\":0}\n",
                         type(NDJSON));
-        assertThat(answer.body()).contains("{\"partition\":1,\"offset\":0", "{\"partition\":0,");
+        assertThat(response.body()).contains("{\"partition\":1,\"offset\":0", "{\"partition\":0,");
         assertThat(http.records("envelopes")).contains("\"headers\":{\"h\":\"v\"}");
         var malformed =
                 http.post(
@@ -286,13 +286,13 @@ class ProduceEndpointTest {
     @Test
     void eachFailedLineReportsItsError() throws Exception {
         gateway.cluster().addTopic("mixed", 1);
-        var answer =
+        var response =
                 http.post(
                         "/topics/mixed/records?mode=record",
                         "{\"value\":1}\n{\"value\":2,\"partition\":9}\n",
                         type(NDJSON));
-        assertThat(answer.statusCode()).isEqualTo(207);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(207);
+        assertThat(response.body())
                 .contains("{\"partition\":0,\"offset\":0,", "{\"error\":{\"error_code\":40401,")
                 .endsWith("\"ok\":1,\"failed\":1}\n");
     }
@@ -300,13 +300,13 @@ class ProduceEndpointTest {
     @Test
     void theStatusIsAnErrorWhenAllLinesFail() throws Exception {
         gateway.cluster().addTopic("failing", 1);
-        var answer =
+        var response =
                 http.post(
                         "/topics/failing/records?mode=record",
                         "{\"value\":1,\"partition\":8}\n{\"value\":2,\"partition\":9}\n",
                         type(NDJSON));
-        assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(answer.body()).endsWith("\"ok\":0,\"failed\":2}\n");
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.body()).endsWith("\"ok\":0,\"failed\":2}\n");
     }
 
     @Test
@@ -315,7 +315,7 @@ class ProduceEndpointTest {
         // Uses a raw socket, because Java's client reads no response until it has sent the whole
         // body.
         try (var connection = new Socket("localhost", gateway.port());
-                var answer =
+                var response =
                         new BufferedReader(
                                 new InputStreamReader(
                                         connection.getInputStream(), StandardCharsets.UTF_8))) {
@@ -325,11 +325,11 @@ class ProduceEndpointTest {
                     "POST /topics/stream/records HTTP/1.1\r\nHost: localhost\r\n"
                             + "Content-Type: application/x-ndjson\r\n"
                             + "Transfer-Encoding: chunked\r\n\r\n2\r\n1\n\r\n");
-            assertThat(nextReport(answer)).startsWith("{\"partition\":0,\"offset\":0,");
+            assertThat(nextReport(response)).startsWith("{\"partition\":0,\"offset\":0,");
             send(connection, "2\r\n2\n\r\n");
-            assertThat(nextReport(answer)).startsWith("{\"partition\":0,\"offset\":1,");
+            assertThat(nextReport(response)).startsWith("{\"partition\":0,\"offset\":1,");
             send(connection, "0\r\n\r\n");
-            assertThat(nextReport(answer)).isEqualTo("{\"summary\":{\"ok\":2,\"failed\":0}}");
+            assertThat(nextReport(response)).isEqualTo("{\"summary\":{\"ok\":2,\"failed\":0}}");
         }
     }
 
@@ -339,10 +339,10 @@ class ProduceEndpointTest {
     }
 
     /** Skips the response's headers and chunk sizes. */
-    private static String nextReport(BufferedReader answer) throws IOException {
-        String line = answer.readLine();
+    private static String nextReport(BufferedReader response) throws IOException {
+        String line = response.readLine();
         while (!line.startsWith("{")) {
-            line = answer.readLine();
+            line = response.readLine();
         }
         return line;
     }
@@ -364,18 +364,18 @@ class ProduceEndpointTest {
     @Test
     void withAcks0TheResponseIs202AndHasNoOffset() throws Exception {
         gateway.cluster().addTopic("unheard", 1);
-        long before = gateway.cluster().unansweredWriteCount();
-        var answer = http.post("/topics/unheard/records?acks=0", "x");
-        assertThat(answer.statusCode()).isEqualTo(202);
-        assertThat(answer.body()).contains("\"partition\":0").doesNotContain("offset");
-        assertThat(answer.headers().firstValue("Location")).isEmpty();
+        long before = gateway.cluster().pendingWriteCount();
+        var response = http.post("/topics/unheard/records?acks=0", "x");
+        assertThat(response.statusCode()).isEqualTo(202);
+        assertThat(response.body()).contains("\"partition\":0").doesNotContain("offset");
+        assertThat(response.headers().firstValue("Location")).isEmpty();
         var minimal = http.post("/topics/unheard/records?acks=0", "x", "Prefer", "return=minimal");
         assertThat(minimal.statusCode()).isEqualTo(202);
         assertThat(minimal.headers().firstValue("Kafka-Offset")).isEmpty();
         var lines = http.post("/topics/unheard/records?acks=0", "1\n2\n", type(NDJSON));
         assertThat(lines.statusCode()).isEqualTo(202);
         assertThat(lines.body()).doesNotContain("offset").endsWith("\"ok\":2,\"failed\":0}\n");
-        assertThat(gateway.cluster().unansweredWriteCount() - before).isEqualTo(3);
+        assertThat(gateway.cluster().pendingWriteCount() - before).isEqualTo(3);
         assertThat(http.records("unheard")).contains("\"offset\":3");
     }
 
@@ -383,9 +383,9 @@ class ProduceEndpointTest {
     void aRecordAboveTheTopicsLimitIsTooLarge() throws Exception {
         gateway.cluster().addTopic("small", 1);
         set("small", "max.message.bytes", "1000");
-        var answer = http.post("/topics/small/records", "x".repeat(1001));
-        assertThat(answer.statusCode()).isEqualTo(413);
-        assertThat(answer.body()).contains("max.message.bytes");
+        var response = http.post("/topics/small/records", "x".repeat(1001));
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.body()).contains("max.message.bytes");
     }
 
     @Test
@@ -453,11 +453,11 @@ class ProduceEndpointTest {
 
     @Test
     void anUnknownTopicIsAnError() throws Exception {
-        var answer = http.post("/topics/nowhere/records", "x");
-        assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(answer.headers().firstValue("Content-Type"))
+        var response = http.post("/topics/nowhere/records", "x");
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.headers().firstValue("Content-Type"))
                 .hasValue("application/problem+json");
-        assertThat(answer.body())
+        assertThat(response.body())
                 .contains("\"error_code\":40401", "\"instance\":\"/topics/nowhere/records\"");
     }
 
@@ -470,10 +470,10 @@ class ProduceEndpointTest {
             String path = "/topics/full/records?async=1";
             http.post(path, large);
             http.post(path, large);
-            var answer = http.post(path, large);
-            assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
-            assertThat(answer.body()).contains("\"retryable\":true");
+            var response = http.post(path, large);
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
+            assertThat(response.body()).contains("\"retryable\":true");
         } finally {
             gateway.cluster().releaseWrites();
         }
@@ -484,9 +484,9 @@ class ProduceEndpointTest {
     @Test
     void aLostResponseIsRetriedAndWrittenOnce() throws Exception {
         gateway.cluster().addTopic("retried", 1);
-        gateway.cluster().refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        var answer = http.post("/topics/retried/records", "once");
-        assertThat(answer.statusCode()).isEqualTo(201);
+        gateway.cluster().rejectNext(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        var response = http.post("/topics/retried/records", "once");
+        assertThat(response.statusCode()).isEqualTo(201);
         assertThat(gateway.cluster().batches(HttpProbe.partition("retried"))).hasSize(1);
     }
 

@@ -99,11 +99,11 @@ class ProxySchemasTest {
                         "{\"value_schema_id\":99," + record, "40801",
                         "{\"value_schema_id\":1,\"value_schema\":\"x\"," + record, "42205");
         for (var each : codes.entrySet()) {
-            var answer = v2("wrong", each.getKey());
-            assertThat(answer.body())
+            var response = v2("wrong", each.getKey());
+            assertThat(response.body())
                     .as(each.getKey())
                     .contains("\"error_code\":" + each.getValue());
-            assertThat(answer.statusCode()).hasToString(each.getValue().substring(0, 3));
+            assertThat(response.statusCode()).hasToString(each.getValue().substring(0, 3));
         }
         assertThat(http.records("wrong")).startsWith("{\"records\":[]");
     }
@@ -112,13 +112,14 @@ class ProxySchemasTest {
     void plainV2JsonIsEncodedWithTheTopicsSchema() throws Exception {
         gateway.cluster().addTopic("numbers", 1);
         gateway.addSchema("numbers-value", "\"int\"");
-        var answer =
+        var response =
                 http.post(
                         "/topics/numbers",
                         "{\"records\":[{\"value\":1},{\"value\":\"x\"}]}",
                         "Content-Type",
                         "application/vnd.kafka.json.v2+json");
-        assertThat(answer.body()).contains("\"offset\":0,", "\"error_code\":422,", "is \\\"x\\\"");
+        assertThat(response.body())
+                .contains("\"offset\":0,", "\"error_code\":422,", "is \\\"x\\\"");
     }
 
     @Test
@@ -126,7 +127,7 @@ class ProxySchemasTest {
         gateway.cluster().addTopic("three", 1);
         String data = "\"data\":{\"age\":1}}}";
         String schema = "\"type\":\"AVRO\",\"schema\":\"" + USER + "\",";
-        var answer =
+        var response =
                 http.post(
                         V3 + "three/records",
                         "{\"value\":{"
@@ -148,7 +149,7 @@ class ProxySchemasTest {
                         "Content-Type",
                         "application/json");
         String reported = "\"value\":{\"type\":\"AVRO\",\"subject\":\"three-value\",\"schema_id\":";
-        assertThat(answer.body().split("\r\n"))
+        assertThat(response.body().split("\r\n"))
                 .satisfiesExactly(
                         first ->
                                 assertThat(first)

@@ -34,17 +34,17 @@ class ProxyTest {
     @Test
     void recordsInAnEnvelopeReturnTheirOffsets() throws Exception {
         gateway.cluster().addTopic("v2", 1);
-        var answer =
+        var response =
                 http.post(
                         "/topics/v2",
                         "{\"records\":[{\"key\":null,\"value\":1,\"partition\":null},"
                                 + "{\"value\":{\"a\":1},\"partition\":7}]}",
                         "Content-Type",
                         JSON_V2);
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().firstValue("Content-Type"))
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.headers().firstValue("Content-Type"))
                 .hasValue("application/vnd.kafka.v2+json");
-        assertThat(answer.body())
+        assertThat(response.body())
                 .startsWith("{\"offsets\":[{\"partition\":0,\"offset\":0,\"error_code\":null,")
                 .contains("{\"partition\":null,\"offset\":null,\"error_code\":40402,");
     }
@@ -64,13 +64,13 @@ class ProxyTest {
 
     @Test
     void thePathMaySpecifyAPartition() throws Exception {
-        var answer =
+        var response =
                 http.post(
                         "/topics/proxied/partitions/1",
                         "{\"records\":[{\"value\":\"x\"}]}",
                         "Content-Type",
                         JSON_V2);
-        assertThat(answer.body()).contains("\"partition\":1");
+        assertThat(response.body()).contains("\"partition\":1");
         var beyond =
                 http.post(
                         "/topics/proxied/partitions/7",
@@ -89,18 +89,18 @@ class ProxyTest {
                     {JSON_V2, "[1]", "422"},
                     {JSON_V2, "{\"a\":1}", "422"}
                 }) {
-            var answer = http.post("/topics/proxied", body[1], "Content-Type", body[0]);
-            assertThat(answer.statusCode()).hasToString(body[2]);
-            assertThat(answer.body()).contains("/topics/proxied/records");
+            var response = http.post("/topics/proxied", body[1], "Content-Type", body[0]);
+            assertThat(response.statusCode()).hasToString(body[2]);
+            assertThat(response.body()).contains("/topics/proxied/records");
         }
     }
 
     @Test
     void invalidJsonIsReportedWithItsPosition() throws Exception {
         String body = "{\"records\": [\n  {\"value\": 1,}\n]}";
-        var answer = http.post("/topics/proxied", body, "Content-Type", JSON_V2);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("line 2, column 15: unexpected comma before }");
+        var response = http.post("/topics/proxied", body, "Content-Type", JSON_V2);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("line 2, column 15: unexpected comma before }");
     }
 
     @Test
@@ -109,14 +109,14 @@ class ProxyTest {
                 new String[] {
                     "1", "{\"value\":1,\"partition\":\"x\"}", "{\"key\":1,\"valeu\":1}"
                 }) {
-            var answer =
+            var response =
                     http.post(
                             "/topics/proxied",
                             "{\"records\":[" + record + "]}",
                             "Content-Type",
                             JSON_V2);
-            assertThat(answer.statusCode()).isEqualTo(422);
-            assertThat(answer.body()).contains("record 0");
+            assertThat(response.statusCode()).isEqualTo(422);
+            assertThat(response.body()).contains("record 0");
         }
     }
 
@@ -156,9 +156,9 @@ class ProxyTest {
     @Test
     void unknownPathsAndMethodsAreErrors() throws Exception {
         assertThat(http.get("/topics/proxied/what").statusCode()).isEqualTo(404);
-        var answer = http.post("/topics", "x");
-        assertThat(answer.statusCode()).isEqualTo(405);
-        assertThat(answer.headers().firstValue("Allow")).hasValue("GET");
+        var response = http.post("/topics", "x");
+        assertThat(response.statusCode()).isEqualTo(405);
+        assertThat(response.headers().firstValue("Allow")).hasValue("GET");
     }
 
     @Test
@@ -174,10 +174,10 @@ class ProxyTest {
                         CLUSTER,
                         CLUSTER + "/topics"
                     }) {
-                var answer = http.get(path);
-                assertThat(answer.statusCode()).as(path).isEqualTo(500);
-                assertThat(answer.headers().firstValue("Retry-After")).as(path).isPresent();
-                assertThat(answer.body())
+                var response = http.get(path);
+                assertThat(response.statusCode()).as(path).isEqualTo(500);
+                assertThat(response.headers().firstValue("Retry-After")).as(path).isPresent();
+                assertThat(response.body())
                         .contains("\"error_code\":50003")
                         .contains("no controller has responded");
             }

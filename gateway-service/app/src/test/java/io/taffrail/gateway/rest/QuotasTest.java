@@ -53,11 +53,11 @@ class QuotasTest {
                 clientId);
     }
 
-    private static void isToldToWait(HttpResponse<String> answer, String quota) {
-        assertThat(answer.statusCode()).isEqualTo(429);
-        assertThat(Long.parseLong(answer.headers().firstValue("Retry-After").orElseThrow()))
+    private static void isToldToWait(HttpResponse<String> response, String quota) {
+        assertThat(response.statusCode()).isEqualTo(429);
+        assertThat(Long.parseLong(response.headers().firstValue("Retry-After").orElseThrow()))
                 .isPositive();
-        assertThat(answer.body()).contains("\"error_code\":42901", quota);
+        assertThat(response.body()).contains("\"error_code\":42901", quota);
     }
 
     @Test

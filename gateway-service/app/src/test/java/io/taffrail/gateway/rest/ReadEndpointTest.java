@@ -149,9 +149,9 @@ class ReadEndpointTest {
                     "/topics/nowhere/sse",
                     "/topics/there/partitions/5/records"
                 }) {
-            var answer = http.get(path);
-            assertThat(answer.statusCode()).as(path).isEqualTo(404);
-            assertThat(answer.headers().firstValue("Content-Type"))
+            var response = http.get(path);
+            assertThat(response.statusCode()).as(path).isEqualTo(404);
+            assertThat(response.headers().firstValue("Content-Type"))
                     .hasValue("application/problem+json");
         }
     }
@@ -172,12 +172,12 @@ class ReadEndpointTest {
     @Test
     void aLimitEndsTheStream() throws Exception {
         addTopic("limited", 3);
-        var answer =
+        var response =
                 http.get(
                         "/topics/limited/records?from=earliest&limit=2",
                         "Accept",
                         "application/x-ndjson");
-        assertThat(answer.body().lines()).hasSize(2);
+        assertThat(response.body().lines()).hasSize(2);
     }
 
     @Test
@@ -242,9 +242,9 @@ class ReadEndpointTest {
     void aCrossOriginPageCanNeitherWriteNorRead() throws Exception {
         addTopic("private", 1);
         String[] page = {"Origin", "http://page.example", "Content-Type", "text/plain"};
-        var refused = http.post("/topics/private/records", "x", page);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body()).contains("taffrail.gateway.allowed-origins");
+        var rejected = http.post("/topics/private/records", "x", page);
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(rejected.body()).contains("taffrail.gateway.allowed-origins");
         assertThat(http.get("/topics/private/sse?group=g", page).statusCode()).isEqualTo(403);
         assertThat(http.records("private")).doesNotContain("\"offset\":1,");
         assertThat(http.get("/topics/private/records", page).headers().map())
@@ -255,9 +255,9 @@ class ReadEndpointTest {
     void invalidProxyHeadersAreRejectedBeforeAnythingIsWritten() throws Exception {
         addTopic("garbled", 1);
         for (String header : List.of("X-Forwarded-Prefix", "X-Forwarded-Port")) {
-            var refused = http.post("/topics/garbled/records", "x", header, "a b");
-            assertThat(refused.statusCode()).isEqualTo(400);
-            assertThat(refused.body()).contains(header, "a b");
+            var rejected = http.post("/topics/garbled/records", "x", header, "a b");
+            assertThat(rejected.statusCode()).isEqualTo(400);
+            assertThat(rejected.body()).contains(header, "a b");
         }
         assertThat(http.records("garbled")).doesNotContain("\"offset\":1,");
     }
@@ -266,11 +266,11 @@ class ReadEndpointTest {
     void aPageOfAnAllowedOriginCanReadResponses() throws Exception {
         addTopic("shared", 1);
         String page = "https://app.example.com";
-        for (String door : List.of("/topics/shared/records", "/v3/clusters", "/consumers/g")) {
+        for (String api : List.of("/topics/shared/records", "/v3/clusters", "/consumers/g")) {
             var before =
                     http.send(
                             "OPTIONS",
-                            door,
+                            api,
                             BodyPublishers.noBody(),
                             "Origin",
                             page,
@@ -292,28 +292,28 @@ class ReadEndpointTest {
     @Test
     void optionsListsTheMethodsEvenForOriginsThatAreNotAllowed() throws Exception {
         addTopic("optional", 0);
-        for (String door : List.of("/topics/optional/records", "/v3/clusters")) {
-            var answer =
+        for (String api : List.of("/topics/optional/records", "/v3/clusters")) {
+            var response =
                     http.send(
                             "OPTIONS",
-                            door,
+                            api,
                             BodyPublishers.noBody(),
                             "Origin",
                             "http://page.example",
                             "Access-Control-Request-Method",
                             "POST");
-            assertThat(answer.statusCode()).isEqualTo(200);
-            assertThat(answer.headers().firstValue("Allow").orElseThrow()).contains("GET");
-            assertThat(answer.headers().map()).doesNotContainKey("access-control-allow-origin");
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(response.headers().firstValue("Allow").orElseThrow()).contains("GET");
+            assertThat(response.headers().map()).doesNotContainKey("access-control-allow-origin");
         }
     }
 
     private static BufferedReader open(String path, String... headers)
             throws IOException, InterruptedException {
         var request = http.request("GET", path, BodyPublishers.noBody(), headers);
-        var answer = HttpProbe.CLIENT.send(request, BodyHandlers.ofInputStream());
-        assertThat(answer.statusCode()).isEqualTo(200);
-        return new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8));
+        var response = HttpProbe.CLIENT.send(request, BodyHandlers.ofInputStream());
+        assertThat(response.statusCode()).isEqualTo(200);
+        return new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8));
     }
 
     /** The next line with the prefix. */

@@ -75,8 +75,8 @@ class SearchTest {
     @Test
     void eventsReportRecordsProgressAndTheEnd() throws Exception {
         fill("events", 1, 5);
-        String answer = http.get("/topics/events/sse?search=/n%3E=3").body();
-        assertThat(answer)
+        String response = http.get("/topics/events/sse?search=/n%3E=3").body();
+        assertThat(response)
                 .startsWith("retry: 2000\n\n")
                 .contains("event: progress\ndata: {\"records\":0,\"total\":5,")
                 .containsSubsequence(
@@ -115,8 +115,8 @@ class SearchTest {
         assertThat(http.get("/topics/ranges/records?to=2001-01-01T00:00:00Z").body())
                 .isEqualTo("{\"records\":[],\"next\":\"ranges:0=0\"}\n");
         for (String bad : List.of("to=soon", "to=-5", "to=10m&group=g")) {
-            var refused = http.get("/topics/ranges/records?" + bad, "Accept", LINES);
-            assertThat(refused.statusCode()).as(bad).isEqualTo(400);
+            var rejected = http.get("/topics/ranges/records?" + bad, "Accept", LINES);
+            assertThat(rejected.statusCode()).as(bad).isEqualTo(400);
         }
     }
 
@@ -124,9 +124,9 @@ class SearchTest {
     void anInvalidConditionIsRejectedWithASuggestion() throws Exception {
         fill("refused", 1, 1);
         for (String parameter : List.of("search", "filter")) {
-            var answer = http.get("/topics/refused/records?" + parameter + "=total%3D5");
-            assertThat(answer.statusCode()).isEqualTo(400);
-            assertThat(answer.body()).contains(parameter + " 'total=5'", "use /total=5, or");
+            var response = http.get("/topics/refused/records?" + parameter + "=total%3D5");
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains(parameter + " 'total=5'", "use /total=5, or");
         }
         assertThat(http.get("/topics/refused/records?search=x&wait=5").statusCode()).isEqualTo(400);
     }
@@ -237,18 +237,18 @@ class SearchTest {
         fill("moving", 2, 6);
         String path = "/topics/moving/records?search=order";
         gateway.cluster()
-                .refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.KAFKA_STORAGE_ERROR);
+                .rejectNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.KAFKA_STORAGE_ERROR);
         assertThat(http.get(path).body()).contains("\"found\":6,", "\"reason\":\"end\"");
 
-        gateway.cluster().refuseNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        gateway.cluster().rejectNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(http.get(path).statusCode()).isEqualTo(404);
-        gateway.cluster().refuseNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        gateway.cluster().rejectNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(http.get(path, "Accept", EVENTS).body())
                 .contains(
                         "event: error\ndata: {\"type\":\"error\",\"error\":{\"error_code\":40401,",
                         "\"retryable\":false},\"next\":\"moving:0=0,1=0\"}")
                 .doesNotContain("event: done");
-        gateway.cluster().refuseNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        gateway.cluster().rejectNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThatThrownBy(() -> http.get(path, "Accept", LINES))
                 .as("lines without their end are not taken for the whole")
                 .isInstanceOf(IOException.class);
@@ -266,10 +266,10 @@ class SearchTest {
                 running.add(HttpProbe.CLIENT.send(request, BodyHandlers.ofInputStream()).body());
             }
             for (String accept : List.of(EVENTS, LINES, "application/json")) {
-                HttpResponse<String> refused = http.get(path, "Accept", accept);
-                assertThat(refused.statusCode()).as(accept).isEqualTo(503);
-                assertThat(refused.headers().firstValue("Retry-After")).isPresent();
-                assertThat(refused.body()).contains("the limit of 32 concurrent searches");
+                HttpResponse<String> rejected = http.get(path, "Accept", accept);
+                assertThat(rejected.statusCode()).as(accept).isEqualTo(503);
+                assertThat(rejected.headers().firstValue("Retry-After")).isPresent();
+                assertThat(rejected.body()).contains("the limit of 32 concurrent searches");
             }
         } finally {
             gateway.cluster().releaseFetches();
@@ -277,8 +277,8 @@ class SearchTest {
         // One client reads its response, and the others disconnect.
         assertThat(new String(running.removeFirst().readAllBytes(), StandardCharsets.UTF_8))
                 .contains("\"found\":1,");
-        for (InputStream answer : running) {
-            answer.close();
+        for (InputStream response : running) {
+            response.close();
         }
         await().until(() -> http.get(path).statusCode() == 200);
     }

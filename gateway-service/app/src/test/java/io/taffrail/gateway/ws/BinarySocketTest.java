@@ -3,7 +3,7 @@ package io.taffrail.gateway.ws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -195,7 +195,7 @@ class BinarySocketTest {
             writer.append(1000 + i, null, new byte[] {(byte) i}, List.of());
         }
         gateway.cluster()
-                .produce(new TopicPartition(topic, 0), writer.build(), Acks.ALL, 1000)
+                .produce(new TopicPartition(topic, 0), writer.build(), ProduceAcks.ALL, 1000)
                 .join();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -124,7 +124,9 @@ class FlowControlTest {
         String value = "v".repeat(12_000_000);
         var writer = new BatchWriter(Compression.NONE, 1);
         writer.append(1000, null, value.getBytes(StandardCharsets.US_ASCII), List.of());
-        to.cluster().produce(new TopicPartition("large", 0), writer.build(), Acks.ALL, 1000).join();
+        to.cluster()
+                .produce(new TopicPartition("large", 0), writer.build(), ProduceAcks.ALL, 1000)
+                .join();
         return value;
     }
 

@@ -103,8 +103,8 @@ class GroupSocketTest {
             one.hear("record");
             try (var two = SocketProbe.open(gateway, path)) {
                 await().atMost(SOON).until(() -> gateway.groups().memberCount("moved") == 2);
-                int refused = gateway.groups().refusedCommits();
-                await().atMost(SOON).until(() -> gateway.groups().refusedCommits() > refused + 5);
+                int rejected = gateway.groups().rejectedCommits();
+                await().atMost(SOON).until(() -> gateway.groups().rejectedCommits() > rejected + 5);
                 gateway.groups().load(false);
                 int moved = two.hear("assigned").contains("\"partition\":0") ? 0 : 1;
                 post("moved", moved, "news");
@@ -207,7 +207,7 @@ class GroupSocketTest {
         var stream = HTTP.sendAsync(request, BodyHandlers.ofString());
         await().atMost(SOON).until(() -> groups.memberCount("ending") == 1);
 
-        stopping.node().endStreams();
+        stopping.node().closeStreams();
 
         assertThat(groups.memberCount("ending")).isZero();
         assertThat(stream).succeedsWithin(SOON);

@@ -81,8 +81,8 @@ class HandshakeTest {
     void aPlainRequestGetsUpgradeRequired() throws Exception {
         var http = java.net.http.HttpClient.newHttpClient();
         var request = java.net.http.HttpRequest.newBuilder(gateway.uri("/ws")).build();
-        var answer = http.send(request, java.net.http.HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).isEqualTo(426);
+        var response = http.send(request, java.net.http.HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).isEqualTo(426);
     }
 
     private static String head(String path, String... headers) throws IOException {

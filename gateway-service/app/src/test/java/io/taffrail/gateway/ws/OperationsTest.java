@@ -210,13 +210,13 @@ class OperationsTest {
     void withAcks0NoOffsetIsReturned() throws Exception {
         addTopic("unheard", 0);
         try (var probe = SocketProbe.open(gateway, "/ws");
-                var door = SocketProbe.open(gateway, "/topics/unheard/produce?acks=0")) {
+                var api = SocketProbe.open(gateway, "/topics/unheard/produce?acks=0")) {
             probe.say(
                     "{\"type\":\"produce\",\"id\":\"p\",\"topic\":\"unheard\",\"acks\":0,"
                             + "\"records\":[{\"value\":1}]}");
             assertThat(probe.hear()).contains("\"partition\":0").doesNotContain("offset");
-            door.say("hello");
-            assertThat(door.hear()).contains("\"partition\":0").doesNotContain("offset");
+            api.say("hello");
+            assertThat(api.hear()).contains("\"partition\":0").doesNotContain("offset");
         }
         assertThat(gateway.cluster().batches(new TopicPartition("unheard", 0))).hasSize(2);
     }

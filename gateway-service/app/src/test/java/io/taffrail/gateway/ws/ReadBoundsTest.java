@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchWriter;
@@ -135,7 +135,11 @@ class ReadBoundsTest {
             writer.append(1_000, null, new byte[] {'1'}, List.of());
         }
         gateway.cluster()
-                .produce(new TopicPartition(topic, partition), writer.build(), Acks.ALL, 1_000)
+                .produce(
+                        new TopicPartition(topic, partition),
+                        writer.build(),
+                        ProduceAcks.ALL,
+                        1_000)
                 .join();
     }
 

@@ -20,47 +20,49 @@ import org.jspecify.annotations.Nullable;
 public interface AccessAdmin {
 
     /** The ACLs that match the filter. Fails with SECURITY_DISABLED if there is no authorizer. */
-    CompletableFuture<Answer<List<Acl>>> acls(AclFilter filter);
+    CompletableFuture<CallResult<List<Acl>>> acls(AclFilter filter);
 
     /**
      * Adds ACLs, and leaves existing ones unchanged. If some cannot be added, the others still are,
      * and the first error is returned.
      */
-    CompletableFuture<Answer<Done>> addAcls(List<Acl> acls);
+    CompletableFuture<CallResult<Done>> addAcls(List<Acl> acls);
 
     /**
      * Removes all ACLs that match the filter.
+     *
      * @return the removed ACLs
      */
-    CompletableFuture<Answer<List<Acl>>> removeAcls(AclFilter filter);
+    CompletableFuture<CallResult<List<Acl>>> removeAcls(AclFilter filter);
 
     /** The users that have a password, ordered by name. */
-    CompletableFuture<Answer<List<User>>> users();
+    CompletableFuture<CallResult<List<User>>> users();
 
     /** Sets or replaces a user's password for every SCRAM mechanism. */
-    CompletableFuture<Answer<Done>> setPassword(String user, String password);
+    CompletableFuture<CallResult<Done>> setPassword(String user, String password);
 
     /** Fails with RESOURCE_NOT_FOUND if the user has no password. */
-    CompletableFuture<Answer<Done>> deletePassword(String user);
+    CompletableFuture<CallResult<Done>> deletePassword(String user);
 
     /** All quotas, with their values under Kafka's names. */
-    CompletableFuture<Answer<Map<QuotaEntity, Map<String, Double>>>> quotas();
+    CompletableFuture<CallResult<Map<QuotaEntity, Map<String, Double>>>> quotas();
 
     /**
      * Sets the given quotas and leaves the others unchanged.
+     *
      * @param values by Kafka's names, such as {@code producer_byte_rate}; a null value removes the
-     * quota
+     *     quota
      */
-    CompletableFuture<Answer<Done>> setQuotas(
+    CompletableFuture<CallResult<Done>> setQuotas(
             QuotaEntity entity, Map<String, @Nullable Double> values, boolean validateOnly);
 
-    default CompletableFuture<Answer<Done>> setQuotas(
+    default CompletableFuture<CallResult<Done>> setQuotas(
             QuotaEntity entity, Map<String, @Nullable Double> values) {
         return setQuotas(entity, values, false);
     }
 
     /** The API keys of one user, or of all users. Secrets are not stored, and so not included. */
-    CompletableFuture<Answer<List<ApiKey>>> keys(@Nullable String user);
+    CompletableFuture<CallResult<List<ApiKey>>> keys(@Nullable String user);
 
     /**
      * Creates a key with which programs authenticate as that user.
@@ -69,18 +71,18 @@ public interface AccessAdmin {
      * @param origin with the label, stored only from level 6 on
      * @return the key, which cannot be shown again
      */
-    CompletableFuture<Answer<KeyText>> createKey(
+    CompletableFuture<CallResult<KeyText>> createKey(
             String user, long expiresMs, String label, Origin origin);
 
     /** Only for a caller that the gateway has already authorized and given unlimited access. */
-    CompletableFuture<Answer<Done>> change(AccessChange change);
+    CompletableFuture<CallResult<Done>> change(AccessChange change);
 
     /** Revokes a key. Fails with RESOURCE_NOT_FOUND if no key has that id. */
-    CompletableFuture<Answer<Done>> deleteKey(String id);
+    CompletableFuture<CallResult<Done>> deleteKey(String id);
 
     /**
      * @param mechanisms the mechanisms that the user can authenticate with, such as {@code
-     * SCRAM-SHA-256}
+     *     SCRAM-SHA-256}
      */
     record User(String name, List<String> mechanisms) {
         public User {

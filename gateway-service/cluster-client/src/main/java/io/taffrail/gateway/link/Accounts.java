@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /** Records changes to credentials and user groups, for callers that the gateway has authorized. */
 public final class Accounts {
 
-    private static final int SHOWN_MS = 10_000;
+    private static final int PROPAGATION_TIMEOUT_MS = 10_000;
 
     private final ClusterMetadata metadata;
     private final ClusterForUsers ports;
@@ -33,13 +33,13 @@ public final class Accounts {
 
     /** Acts without a permission check. The history records the caller. */
     public AccessAdmin as(Caller caller) {
-        return ports.accessAdmin(Access.toEverything(caller));
+        return ports.accessAdmin(Access.unrestricted(caller));
     }
 
-    public CompletableFuture<Answer<Done>> change(Caller caller, AccessChange change) {
+    public CompletableFuture<CallResult<Done>> change(Caller caller, AccessChange change) {
         if (!isSupported()) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.UNSUPPORTED_VERSION,
                             "this operation requires %s level %d: upgrade all nodes, then raise the level"
                                     .formatted(RulesLevels.FEATURE, RulesLevels.ACCOUNTS)));
@@ -49,8 +49,9 @@ public final class Accounts {
 
     /** Waits until this gateway's metadata shows the change, and returns whether it does. */
     public boolean changeAndAwait(
-            Caller caller, AccessChange change, Predicate<AccessImage> isShown) {
-        return change(caller, change).join() instanceof Answer.Given<Done>
-                && metadata.await(image -> isShown.test(image.access()), SHOWN_MS).join();
+            Caller caller, AccessChange change, Predicate<AccessImage> isApplied) {
+        return change(caller, change).join() instanceof CallResult.Success<Done>
+                && metadata.await(image -> isApplied.test(image.access()), PROPAGATION_TIMEOUT_MS)
+                        .join();
     }
 }

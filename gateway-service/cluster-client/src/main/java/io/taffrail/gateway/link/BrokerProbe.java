@@ -4,8 +4,8 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
-import io.taffrail.protocol.wire.PartitionStanding;
-import io.taffrail.protocol.wire.RefusedWrites;
+import io.taffrail.protocol.wire.PartitionStatus;
+import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.List;
@@ -20,29 +20,30 @@ import org.jspecify.annotations.Nullable;
 public interface BrokerProbe {
 
     /**
-     * @param knownStamp the stamp of the previous response, or {@link BrokerCounters#NOTHING};
-     * topics are omitted if nothing has changed since
+     * @param knownStamp the stamp of the previous response, or {@link BrokerCounters#NO_STAMP};
+     *     topics are omitted if nothing has changed since
      * @param topic a topic whose partitions are also reported, or null
      */
-    CompletableFuture<Answer<BrokerCounters>> counters(
+    CompletableFuture<CallResult<BrokerCounters>> counters(
             int brokerId, long knownStamp, @Nullable String topic);
 
     /**
      * The writes that the broker currently rejects, and why. Older brokers do not support this
      * request.
      */
-    default CompletableFuture<Answer<List<RefusedWrites>>> refusedWrites(int brokerId) {
-        return CompletableFuture.completedFuture(Answer.of(List.of()));
+    default CompletableFuture<CallResult<List<RejectedWrites>>> rejectedWrites(int brokerId) {
+        return CompletableFuture.completedFuture(CallResult.of(List.of()));
     }
 
     /**
      * The broker's compaction status. Older brokers do not support this request.
+     *
      * @param topic the topic whose logs to report; null for the logs that currently cannot be
-     * compacted
+     *     compacted
      */
-    default CompletableFuture<Answer<BrokerCompaction>> compaction(
+    default CompletableFuture<CallResult<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic) {
-        return CompletableFuture.completedFuture(Answer.of(BrokerCompaction.NONE));
+        return CompletableFuture.completedFuture(CallResult.of(BrokerCompaction.NONE));
     }
 
     /**
@@ -50,32 +51,33 @@ public interface BrokerProbe {
      *
      * @param includesLogs whether to add the size of each replica
      */
-    default CompletableFuture<Answer<BrokerStats>> stats(int brokerId, boolean includesLogs) {
+    default CompletableFuture<CallResult<BrokerStats>> stats(int brokerId, boolean includesLogs) {
         return CompletableFuture.completedFuture(
-                Answer.refused(
+                CallResult.failure(
                         ErrorCode.INVALID_REQUEST,
                         "broker " + brokerId + " reports no statistics"));
     }
 
     /** Counts, lists, adopts or removes stray logs. A broker of an older release reports none. */
-    default CompletableFuture<Answer<StrayLogsResponse>> strays(
+    default CompletableFuture<CallResult<StrayLogsResponse>> strays(
             int brokerId, StrayLogsRequest request) {
-        return CompletableFuture.completedFuture(Answer.of(new StrayLogsResponse()));
+        return CompletableFuture.completedFuture(CallResult.of(new StrayLogsResponse()));
     }
 
     /** The progress of the partition's replicas, as reported by its current leader. */
-    CompletableFuture<Answer<PartitionStanding>> standing(TopicPartition partition);
+    CompletableFuture<CallResult<PartitionStatus>> partitionStatus(TopicPartition partition);
 
     /** The sizes of the broker's logs, and its free space. */
-    CompletableFuture<Answer<Storage>> storage(int brokerId);
+    CompletableFuture<CallResult<Storage>> storage(int brokerId);
 
     /**
      * What a broker stores in its online log directories.
+     *
      * @param totalBytes the size of their file systems; 0 if all are offline
      * @param logBytes a replica that is not listed has no log yet
      */
     record Storage(long totalBytes, long usableBytes, Map<TopicPartition, Long> logBytes) {}
 
     /** All settings of the broker, with their effective values. */
-    CompletableFuture<Answer<List<BrokerSetting>>> settings(int brokerId);
+    CompletableFuture<CallResult<List<BrokerSetting>>> settings(int brokerId);
 }

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A setting as a broker reports it. The broker may run another version, so the name may not be in
  * this node's catalogue.
+ *
  * @param isReadOnly whether it can be set only in the broker's properties file
  * @param candidates every source that has a value, the effective one first; empty for a sensitive
- * setting, whose values never leave the broker
+ *     setting, whose values never leave the broker
  */
 public record BrokerSetting(
         String name, boolean isReadOnly, boolean isSensitive, List<Candidate> candidates) {
@@ -50,12 +51,12 @@ public record BrokerSetting(
                 now, image.configs(ConfigResource.broker(brokerId)), ConfigSource.DYNAMIC_BROKER);
         addDynamic(
                 now, image.configs(ConfigResource.ALL_BROKERS), ConfigSource.DYNAMIC_ALL_BROKERS);
-        for (Candidate told : candidates) {
+        for (Candidate reported : candidates) {
             boolean isOfTheBroker =
-                    told.source() != ConfigSource.DYNAMIC_BROKER
-                            && told.source() != ConfigSource.DYNAMIC_ALL_BROKERS;
+                    reported.source() != ConfigSource.DYNAMIC_BROKER
+                            && reported.source() != ConfigSource.DYNAMIC_ALL_BROKERS;
             if (isOfTheBroker) {
-                now.add(told);
+                now.add(reported);
             }
         }
         return new BrokerSetting(name, isReadOnly, isSensitive, now);

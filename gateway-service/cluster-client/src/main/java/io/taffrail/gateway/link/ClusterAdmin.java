@@ -10,26 +10,26 @@ import org.jspecify.annotations.Nullable;
 /** Sends requests that change the cluster to the controller. */
 public interface ClusterAdmin {
 
-    CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly);
+    CompletableFuture<CallResult<Done>> createTopic(NewTopic topic, boolean validateOnly);
 
     /** Deletes the topic by id, so that a later topic with the same name is never deleted. */
-    CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly);
+    CompletableFuture<CallResult<Done>> deleteTopic(TopicImage topic, boolean validateOnly);
 
     /** Raises the number of partitions to {@code totalCount}. */
-    default CompletableFuture<Answer<Done>> createPartitions(String topic, int totalCount) {
+    default CompletableFuture<CallResult<Done>> createPartitions(String topic, int totalCount) {
         return createPartitions(topic, totalCount, false);
     }
 
     /**
      * @param validateOnly whether to validate the request without adding partitions
      */
-    CompletableFuture<Answer<Done>> createPartitions(
+    CompletableFuture<CallResult<Done>> createPartitions(
             String topic, int totalCount, boolean validateOnly);
 
     /**
      * Sets the given settings and leaves the others unchanged. A null value restores the default.
      */
-    default CompletableFuture<Answer<Done>> alterConfigs(
+    default CompletableFuture<CallResult<Done>> alterConfigs(
             ConfigResource resource, List<ConfigChange> changes) {
         return alterConfigs(resource, changes, false);
     }
@@ -37,11 +37,11 @@ public interface ClusterAdmin {
     /**
      * @param validateOnly whether to validate the change without applying it
      */
-    CompletableFuture<Answer<Done>> alterConfigs(
+    CompletableFuture<CallResult<Done>> alterConfigs(
             ConfigResource resource, List<ConfigChange> changes, boolean validateOnly);
 
     /** Allocates a unique producer id. */
-    CompletableFuture<Answer<ProducerIdentity>> newProducerId();
+    CompletableFuture<CallResult<ProducerIdentity>> newProducerId();
 
     /** The change was applied. */
     record Done() {
@@ -64,6 +64,7 @@ public interface ClusterAdmin {
 
     /**
      * One setting to change; a null value restores its default.
+     *
      * @param isAppended whether the value is appended to a list, atomically
      */
     record ConfigChange(String name, @Nullable String value, boolean isAppended) {

@@ -21,7 +21,7 @@ public interface ClusterForUsers {
 
     GroupCalls groups(Access user);
 
-    GroupDirectory groupDirectory(Access user);
+    GroupAdmin groupDirectory(Access user);
 
     TransactionDirectory transactionDirectory(Access user);
 

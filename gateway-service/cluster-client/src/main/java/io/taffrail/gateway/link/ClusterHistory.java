@@ -9,5 +9,5 @@ import java.util.concurrent.CompletableFuture;
 public interface ClusterHistory {
 
     /** The most recent matching entries, newest first. */
-    CompletableFuture<Answer<List<HistoryLine>>> lines(HistoryQuery query);
+    CompletableFuture<CallResult<List<HistoryLine>>> lines(HistoryQuery query);
 }

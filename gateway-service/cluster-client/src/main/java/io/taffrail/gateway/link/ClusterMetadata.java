@@ -16,29 +16,30 @@ public interface ClusterMetadata {
      * The image, for callers that report it to clients. Fails until a controller has responded,
      * because the empty image would look like an empty cluster.
      */
-    default Answer<MetadataImage> known() {
+    default CallResult<MetadataImage> known() {
         MetadataImage image = image();
         return image.clusterId().isEmpty()
-                ? Answer.refused(
+                ? CallResult.failure(
                         ErrorCode.NETWORK_EXCEPTION,
                         "this gateway has no cluster metadata yet, because no controller has responded: check that"
                                 + " one is running at taffrail.gateway.controllers")
-                : Answer.of(image);
+                : CallResult.of(image);
     }
 
     /** The topic with that name, or an error. */
-    default Answer<TopicImage> topic(String name) {
+    default CallResult<TopicImage> topic(String name) {
         return switch (known()) {
-            case Answer.Refused<MetadataImage> refused -> Answer.refused(refused.rejected());
-            case Answer.Given<MetadataImage> given -> {
+            case CallResult.Failure<MetadataImage> rejected ->
+                    CallResult.failure(rejected.rejected());
+            case CallResult.Success<MetadataImage> given -> {
                 TopicImage topic = given.value().topic(name);
                 yield topic == null
-                        ? Answer.refused(
+                        ? CallResult.failure(
                                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic "
                                         + name
                                         + " does not exist: create it, or list the topics at /topics")
-                        : Answer.of(topic);
+                        : CallResult.of(topic);
             }
         };
     }

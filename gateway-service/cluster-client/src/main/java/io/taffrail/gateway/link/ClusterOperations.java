@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -14,43 +14,47 @@ public interface ClusterOperations {
 
     /**
      * Starts, replaces or cancels reassignments, each independently.
+     *
      * @param mayResize whether a partition's replication factor may change
      */
-    CompletableFuture<Answer<List<Outcome>>> reassign(
+    CompletableFuture<CallResult<List<Outcome>>> reassign(
             List<Move> moves, boolean mayResize, boolean validateOnly);
 
-    default CompletableFuture<Answer<List<Outcome>>> reassign(List<Move> moves, boolean mayResize) {
+    default CompletableFuture<CallResult<List<Outcome>>> reassign(
+            List<Move> moves, boolean mayResize) {
         return reassign(moves, mayResize, false);
     }
 
     /**
      * Elects leaders, for each partition independently.
+     *
      * @param unclean true to let a replica that lacks acknowledged records lead a leaderless
-     * partition; false to elect the preferred replica
+     *     partition; false to elect the preferred replica
      * @param partitions null for all, in which case only those that needed an election are reported
      */
-    CompletableFuture<Answer<List<Outcome>>> electLeaders(
+    CompletableFuture<CallResult<List<Outcome>>> electLeaders(
             boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly);
 
-    default CompletableFuture<Answer<List<Outcome>>> electLeaders(
+    default CompletableFuture<CallResult<List<Outcome>>> electLeaders(
             boolean unclean, @Nullable List<TopicPartition> partitions) {
         return electLeaders(unclean, partitions, false);
     }
 
     /** Unregisters a node that has been removed permanently. */
-    CompletableFuture<Answer<Done>> unregister(int nodeId);
+    CompletableFuture<CallResult<Done>> unregister(int nodeId);
 
     /** The status of the controller quorum. */
-    CompletableFuture<Answer<Quorum>> describeQuorum();
+    CompletableFuture<CallResult<Quorum>> describeQuorum();
 
     /**
      * Adds a controller as a voter (KIP-853). It must already be running and waiting to be added.
+     *
      * @param host the host of its listener for other controllers
      */
-    CompletableFuture<Answer<Done>> addVoter(int id, String host, int port);
+    CompletableFuture<CallResult<Done>> addVoter(int id, String host, int port);
 
     /** Removes a controller from the voters. */
-    CompletableFuture<Answer<Done>> removeVoter(int id);
+    CompletableFuture<CallResult<Done>> removeVoter(int id);
 
     /**
      * @param replicas the target replicas, preferred leader first; null to cancel the reassignment
@@ -58,9 +62,9 @@ public interface ClusterOperations {
     record Move(TopicPartition partition, @Nullable List<Integer> replicas) {}
 
     /**
-     * @param refused null on success
+     * @param error null on success
      */
-    record Outcome(TopicPartition partition, @Nullable Rejected refused) {}
+    record Outcome(TopicPartition partition, @Nullable Rejection error) {}
 
     /**
      * @param leaderId the active controller
@@ -83,20 +87,21 @@ public interface ClusterOperations {
             long leaderMs =
                     voters.stream()
                             .filter(one -> one.id() == leaderId)
-                            .mapToLong(Voter::heardMs)
+                            .mapToLong(Voter::lastFetchMs)
                             .findFirst()
                             .orElse(-1);
             return voter.id() == leaderId
-                    || (voter.heardMs() >= 0 && leaderMs - voter.heardMs() <= SILENCE_MS_MAX);
+                    || (voter.lastFetchMs() >= 0
+                            && leaderMs - voter.lastFetchMs() <= SILENCE_MS_MAX);
         }
     }
 
     /**
      * @param host the host of its listener for other controllers; null for a single controller that
-     * has no such listener
+     *     has no such listener
      * @param port that listener's port; null if the host is null
      * @param lastIndex the last entry that it is known to have, or -1
-     * @param heardMs when the leader last heard from it, by the leader's clock; -1 if unknown
+     * @param lastFetchMs when the leader last heard from it, by the leader's clock; -1 if unknown
      * @param caughtUpMs when it was last known to be caught up, by the leader's clock, or -1
      */
     record Voter(
@@ -104,6 +109,6 @@ public interface ClusterOperations {
             @Nullable String host,
             @Nullable Integer port,
             long lastIndex,
-            long heardMs,
+            long lastFetchMs,
             long caughtUpMs) {}
 }

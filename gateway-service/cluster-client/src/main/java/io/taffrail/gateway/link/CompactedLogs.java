@@ -36,8 +36,9 @@ public final class CompactedLogs {
             all =
                     all.thenCombine(
                             probe.compaction(broker, topic.name()),
-                            (found, answer) -> {
-                                if (answer instanceof Answer.Given<BrokerCompaction> given) {
+                            (found, response) -> {
+                                if (response
+                                        instanceof CallResult.Success<BrokerCompaction> given) {
                                     given.value().logs().stream()
                                             .filter(Log::isLeader)
                                             .forEach(log -> found.put(log.partition(), log));

@@ -10,12 +10,13 @@ public interface ConditionalWriter {
 
     /**
      * Sends a batch to the current leader, and waits for all in-sync replicas.
+     *
      * @param batch a complete batch in format 2, with exactly one record for a key condition; not
-     * modified
+     *     modified
      * @param timeoutMs how long the leader may wait for its followers
      * @return fails with {@code UNSUPPORTED_VERSION} if the leader's version does not support
-     * conditions
+     *     conditions
      */
-    CompletableFuture<Answer<AppendOutcome>> appendIf(
+    CompletableFuture<CallResult<AppendOutcome>> appendIf(
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs);
 }

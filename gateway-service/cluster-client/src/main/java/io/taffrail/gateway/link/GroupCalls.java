@@ -17,57 +17,60 @@ public interface GroupCalls {
     /** The epoch of a member that leaves. */
     int LEAVING = -1;
 
-    CompletableFuture<Answer<Beat>> heartbeat(Heartbeat heartbeat);
+    CompletableFuture<CallResult<HeartbeatResponse>> heartbeat(Heartbeat heartbeat);
 
     /**
      * Commits the offsets of the next records to read, atomically.
+     *
      * @param memberEpoch -1 for a client that is not a member
-     * @param notes the client's metadata for each offset; fails with OFFSET_METADATA_TOO_LARGE
-     * above offset.metadata.max.bytes
+     * @param offsetMetadata the client's metadata for each offset; fails with
+     *     OFFSET_METADATA_TOO_LARGE above offset.metadata.max.bytes
      */
-    CompletableFuture<Answer<Committed>> commit(
+    CompletableFuture<CallResult<Committed>> commit(
             String group,
             String memberId,
             int memberEpoch,
             Map<TopicPartition, Long> nextOffsets,
-            Map<TopicPartition, String> notes);
+            Map<TopicPartition, String> offsetMetadata);
 
     /**
      * As above, but rejected if a topic has been recreated.
+     *
      * @param topicIds the ids of the topics that the offsets were read from; other topics use their
-     * current ids
+     *     current ids
      */
-    default CompletableFuture<Answer<Committed>> commit(
+    default CompletableFuture<CallResult<Committed>> commit(
             Committer by,
             Map<TopicPartition, Long> nextOffsets,
-            Map<TopicPartition, String> notes,
+            Map<TopicPartition, String> offsetMetadata,
             Map<String, UUID> topicIds) {
-        return commit(by.group(), by.memberId(), by.memberEpoch(), nextOffsets, notes);
+        return commit(by.group(), by.memberId(), by.memberEpoch(), nextOffsets, offsetMetadata);
     }
 
     /** As above, without offset metadata. */
-    default CompletableFuture<Answer<Committed>> commit(
+    default CompletableFuture<CallResult<Committed>> commit(
             String group, String memberId, int memberEpoch, Map<TopicPartition, Long> nextOffsets) {
         return commit(group, memberId, memberEpoch, nextOffsets, Map.of());
     }
 
     /** The group's committed offsets. Partitions without one are omitted. */
-    CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
+    CompletableFuture<CallResult<Map<TopicPartition, Position>>> positions(
             String group, List<TopicPartition> partitions);
 
     /**
      * A committed position.
+     *
      * @param offset the offset of the next record to read
-     * @param note the client's offset metadata, or empty
+     * @param metadata the client's offset metadata, or empty
      */
-    record Position(long offset, String note) {}
+    record Position(long offset, String metadata) {}
 
     /** The offsets of {@link #positions}. */
-    default CompletableFuture<Answer<Map<TopicPartition, Long>>> committed(
+    default CompletableFuture<CallResult<Map<TopicPartition, Long>>> committed(
             String group, List<TopicPartition> partitions) {
         return positions(group, partitions)
-                .thenApply(answer ->
-                        answer.map(positions -> {
+                .thenApply(response ->
+                        response.map(positions -> {
                             Map<TopicPartition, Long> offsets = new HashMap<>();
                             positions.forEach((partition, position) ->
                                     offsets.put(partition, position.offset()));
@@ -77,11 +80,12 @@ public interface GroupCalls {
 
     /**
      * A member's heartbeat request.
+     *
      * @param memberId chosen by the member, and constant for its lifetime
      * @param rebalanceTimeoutMs how long it may take to revoke partitions
      * @param topics its subscription
      * @param owned the partitions that it owns; null if nothing has changed. If present, this is a
-     * full heartbeat, which gets a full response
+     *     full heartbeat, which gets a full response
      */
     record Heartbeat(
             String group,
@@ -93,16 +97,18 @@ public interface GroupCalls {
 
     /**
      * The coordinator's heartbeat response.
+     *
      * @param intervalMs when to send the next heartbeat
      * @param assigned the member's assignment, or null if it is unchanged
      * @param topicIds the ids of the assigned topics
      */
-    record Beat(
+    record HeartbeatResponse(
             int memberEpoch,
             int intervalMs,
             @Nullable Set<TopicPartition> assigned,
             Map<String, UUID> topicIds) {
-        public Beat(int memberEpoch, int intervalMs, @Nullable Set<TopicPartition> assigned) {
+        public HeartbeatResponse(
+                int memberEpoch, int intervalMs, @Nullable Set<TopicPartition> assigned) {
             this(memberEpoch, intervalMs, assigned, Map.of());
         }
     }

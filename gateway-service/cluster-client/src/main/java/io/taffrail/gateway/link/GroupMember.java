@@ -1,9 +1,9 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.gateway.link.GroupCalls.Beat;
 import io.taffrail.gateway.link.GroupCalls.Heartbeat;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.GroupCalls.HeartbeatResponse;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,9 +37,9 @@ public final class GroupMember {
     private volatile int epoch = GroupCalls.JOINING;
     private @Nullable Set<TopicPartition> target;
     private boolean isRevoking;
-    private boolean isAsking;
-    private boolean hasNews = true;
-    private boolean isOver;
+    private boolean isHeartbeatInFlight;
+    private boolean needsFullHeartbeat = true;
+    private boolean isStopped;
     private boolean isSuspended;
     private int rounds;
     private Loop.@Nullable Timer next;
@@ -63,7 +63,7 @@ public final class GroupMember {
         void onLost(Set<TopicPartition> partitions);
 
         /** The member has failed permanently. */
-        void onFailed(Rejected why);
+        void onFailed(Rejection why);
     }
 
     /**
@@ -87,15 +87,15 @@ public final class GroupMember {
 
     /** Joins the group. Any thread. */
     public void start() {
-        loop.execute(this::beat);
+        loop.execute(this::sendHeartbeat);
     }
 
     /** Changes the subscription without leaving the group. Any thread. */
     public void subscribe(List<String> newTopics) {
         loop.execute(() -> {
             topics = List.copyOf(newTopics);
-            hasNews = true;
-            beat();
+            needsFullHeartbeat = true;
+            sendHeartbeat();
         });
     }
 
@@ -119,12 +119,13 @@ public final class GroupMember {
 
     /**
      * Leaves the group. The owner must commit first. Any thread.
+     *
      * @return completes when the coordinator has responded, or cannot be reached
      */
     public CompletableFuture<?> leave() {
         var left = new CompletableFuture<Void>();
         loop.execute(() -> {
-            if (isOver) {
+            if (isStopped) {
                 left.complete(null);
                 return;
             }
@@ -139,7 +140,7 @@ public final class GroupMember {
      * Call it on the loop.
      */
     public void suspendUntil(CompletableFuture<?> resumed) {
-        if (isOver || isSuspended) {
+        if (isStopped || isSuspended) {
             return;
         }
         isSuspended = true;
@@ -149,32 +150,32 @@ public final class GroupMember {
 
     private void resume() {
         isSuspended = false;
-        beat();
+        sendHeartbeat();
     }
 
-    private CompletableFuture<Answer<Beat>> sendLeave() {
+    private CompletableFuture<CallResult<HeartbeatResponse>> sendLeave() {
         return calls.heartbeat(
                 new Heartbeat(group, id, GroupCalls.LEAVING, REBALANCE_TIMEOUT_MS, topics, null));
     }
 
     private void end() {
-        isOver = true;
+        isStopped = true;
         if (next != null) {
             next.cancel();
         }
     }
 
-    private void beat() {
-        if (isOver || isSuspended || isAsking) {
+    private void sendHeartbeat() {
+        if (isStopped || isSuspended || isHeartbeatInFlight) {
             return;
         }
         if (next != null) {
             next.cancel();
             next = null;
         }
-        isAsking = true;
-        boolean saysOwned = hasNews;
-        hasNews = false;
+        isHeartbeatInFlight = true;
+        boolean isFull = needsFullHeartbeat;
+        needsFullHeartbeat = false;
         int round = rounds;
         var heartbeat =
                 new Heartbeat(
@@ -183,40 +184,42 @@ public final class GroupMember {
                         epoch,
                         REBALANCE_TIMEOUT_MS,
                         topics,
-                        saysOwned ? Set.copyOf(owned) : null);
+                        isFull ? Set.copyOf(owned) : null);
         calls.heartbeat(heartbeat)
-                .thenAccept(answer -> loop.execute(() -> onAnswer(round, heartbeat, answer)));
+                .thenAccept(response -> loop.execute(() -> onResponse(round, heartbeat, response)));
     }
 
-    private void onAnswer(int round, Heartbeat asked, Answer<Beat> answer) {
-        isAsking = false;
-        if (isOver || round != rounds) {
+    private void onResponse(int round, Heartbeat request, CallResult<HeartbeatResponse> response) {
+        isHeartbeatInFlight = false;
+        if (isStopped || round != rounds) {
             // A member that has resumed may have waited for this response.
-            beat();
+            sendHeartbeat();
             return;
         }
-        switch (answer) {
-            case Answer.Given<Beat> given -> take(asked, given.value());
-            case Answer.Refused<Beat> refused -> {
+        switch (response) {
+            case CallResult.Success<HeartbeatResponse> given ->
+                    applyResponse(request, given.value());
+            case CallResult.Failure<HeartbeatResponse> rejected -> {
                 // A response may have been lost, and with it an assignment that is not sent again.
                 // A full heartbeat gets a full response.
-                hasNews = true;
-                refused(asked, refused.rejected());
+                needsFullHeartbeat = true;
+                onRejected(request, rejected.rejected());
             }
         }
     }
 
-    private void take(Heartbeat asked, Beat beat) {
-        epoch = beat.memberEpoch();
-        boolean hasLost = loseRecreated(beat.topicIds());
-        if (beat.assigned() != null && (hasLost || !isConfirmed(asked, beat.assigned()))) {
-            target = beat.assigned();
+    private void applyResponse(Heartbeat request, HeartbeatResponse response) {
+        epoch = response.memberEpoch();
+        boolean hasLost = loseRecreated(response.topicIds());
+        if (response.assigned() != null
+                && (hasLost || !isConfirmed(request, response.assigned()))) {
+            target = response.assigned();
         }
         reconcile();
-        if (hasNews) {
-            beat();
+        if (needsFullHeartbeat) {
+            sendHeartbeat();
         } else {
-            beatIn(beat.intervalMs());
+            scheduleHeartbeat(response.intervalMs());
         }
     }
 
@@ -243,10 +246,10 @@ public final class GroupMember {
      * full heartbeat gets a full response, so without this check the two would confirm each other
      * forever.
      */
-    private boolean isConfirmed(Heartbeat asked, Set<TopicPartition> assigned) {
-        return asked.memberEpoch() != GroupCalls.JOINING
+    private boolean isConfirmed(Heartbeat request, Set<TopicPartition> assigned) {
+        return request.memberEpoch() != GroupCalls.JOINING
                 && !isRevoking
-                && assigned.equals(asked.owned())
+                && assigned.equals(request.owned())
                 && assigned.equals(owned);
     }
 
@@ -256,20 +259,21 @@ public final class GroupMember {
         if (wanted == null || isRevoking) {
             return;
         }
-        Set<TopicPartition> surplus = new HashSet<>(owned);
-        surplus.removeAll(wanted);
-        if (!surplus.isEmpty()) {
+        Set<TopicPartition> revoked = new HashSet<>(owned);
+        revoked.removeAll(wanted);
+        if (!revoked.isEmpty()) {
             isRevoking = true;
             int round = rounds;
-            listener.onRevoked(surplus)
-                    .whenComplete((_, _) -> loop.execute(() -> onLetGo(round, surplus)));
+            listener.onRevoked(revoked)
+                    .whenComplete(
+                            (_, _) -> loop.execute(() -> onRevocationComplete(round, revoked)));
             return;
         }
         Set<TopicPartition> more = new HashSet<>(wanted);
         more.removeAll(owned);
         target = null;
         // An empty assignment must also be acknowledged.
-        hasNews = true;
+        needsFullHeartbeat = true;
         if (!more.isEmpty()) {
             owned.addAll(more);
             listener.onAssigned(more);
@@ -278,27 +282,27 @@ public final class GroupMember {
         }
     }
 
-    private void onLetGo(int round, Set<TopicPartition> surplus) {
-        if (isOver || round != rounds) {
+    private void onRevocationComplete(int round, Set<TopicPartition> revoked) {
+        if (isStopped || round != rounds) {
             return;
         }
         isRevoking = false;
-        owned.removeAll(surplus);
+        owned.removeAll(revoked);
         reconcile();
-        hasNews = true;
-        beat();
+        needsFullHeartbeat = true;
+        sendHeartbeat();
     }
 
-    private void refused(Heartbeat asked, Rejected why) {
+    private void onRejected(Heartbeat request, Rejection why) {
         if (isRetriable(why)) {
-            beatIn(RETRY_MS);
-        } else if (isUnknown(asked, why)) {
+            scheduleHeartbeat(RETRY_MS);
+        } else if (isUnknown(request, why)) {
             rejoin();
         } else {
             end();
             listener.onFailed(
                     why.reason() == ErrorCode.GROUP_MAX_SIZE_REACHED
-                            ? new Rejected(
+                            ? new Rejection(
                                     why.reason(), "group " + group + " is full: " + why.message())
                             : why);
         }
@@ -309,16 +313,16 @@ public final class GroupMember {
      * session timeout, its group may also be deleted or become a classic group; joining recreates
      * or converts it.
      */
-    private static boolean isUnknown(Heartbeat asked, Rejected why) {
+    private static boolean isUnknown(Heartbeat request, Rejection why) {
         return switch (why.reason()) {
             case FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID -> true;
-            case GROUP_ID_NOT_FOUND -> asked.memberEpoch() != GroupCalls.JOINING;
+            case GROUP_ID_NOT_FOUND -> request.memberEpoch() != GroupCalls.JOINING;
             default -> false;
         };
     }
 
     /** A coordinator reports a failed write to its log as UNKNOWN_SERVER_ERROR. */
-    public static boolean isRetriable(Rejected why) {
+    public static boolean isRetriable(Rejection why) {
         return why.reason().isRetriable() || why.reason() == ErrorCode.UNKNOWN_SERVER_ERROR;
     }
 
@@ -330,17 +334,17 @@ public final class GroupMember {
         epoch = GroupCalls.JOINING;
         Set<TopicPartition> lost = Set.copyOf(owned);
         owned.clear();
-        hasNews = true;
+        needsFullHeartbeat = true;
         if (!lost.isEmpty()) {
             listener.onLost(lost);
         }
-        beat();
+        sendHeartbeat();
     }
 
-    private void beatIn(long delayMs) {
+    private void scheduleHeartbeat(long delayMs) {
         if (next != null) {
             next.cancel();
         }
-        next = loop.schedule(delayMs, this::beat);
+        next = loop.schedule(delayMs, this::sendHeartbeat);
     }
 }

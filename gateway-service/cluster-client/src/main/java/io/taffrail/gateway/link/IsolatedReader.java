@@ -9,36 +9,36 @@ import java.util.concurrent.CompletableFuture;
 record IsolatedReader(PartitionReader reader, Isolation isolation) implements PartitionReader {
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
         return reader.fetch(partition, offset, maxBytes, maxWaitMs, isolation);
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs, Isolation other) {
         return reader.fetch(partition, offset, maxBytes, maxWaitMs, other);
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
         return reader.offset(partition, timestampMs, isolation);
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(
+    public CompletableFuture<CallResult<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation other) {
         return reader.offset(partition, timestampMs, other);
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs) {
         return reader.offsets(partitions, timestampMs, isolation);
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation other) {
         return reader.offsets(partitions, timestampMs, other);
     }

@@ -17,18 +17,18 @@ public enum Isolation {
     /** The valid names, for error messages. */
     public static final String NAMES = "committed or uncommitted";
 
-    private final String word;
+    private final String label;
     private final byte code;
 
-    Isolation(String word, byte code) {
-        this.word = word;
+    Isolation(String label, byte code) {
+        this.label = label;
         this.code = code;
     }
 
     /** Returns the level with that name in the HTTP API, or null. */
     public static @Nullable Isolation parse(String text) {
         for (Isolation each : values()) {
-            if (each.word.equals(text)) {
+            if (each.label.equals(text)) {
                 return each;
             }
         }
@@ -36,8 +36,8 @@ public enum Isolation {
     }
 
     /** Its name in the HTTP API. */
-    public String word() {
-        return word;
+    public String label() {
+        return label;
     }
 
     /** Its value in Kafka requests. */

@@ -11,8 +11,9 @@ public interface KeyedWrites {
     /**
      * After any error, the same write may be retried here or at another gateway, and is written
      * only once.
+     *
      * @param gateway the owner's node id
      * @param timeoutMs how long to wait for the response
      */
-    CompletableFuture<Answer<KeyedOutcome>> send(int gateway, KeyedWrite write, int timeoutMs);
+    CompletableFuture<CallResult<KeyedOutcome>> send(int gateway, KeyedWrite write, int timeoutMs);
 }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchReader;
@@ -149,7 +149,7 @@ public final class LogFollower {
         }
     }
 
-    private void retry(Rejected why, int attempt, Runnable again) {
+    private void retry(Rejection why, int attempt, Runnable again) {
         boolean isDamaged = why.reason() == ErrorCode.CORRUPT_MESSAGE;
         LOG.atLevel(isDamaged ? Level.ERROR : Level.DEBUG)
                 .log("cannot read {} at offset {}: {}", partition, position, why.message());

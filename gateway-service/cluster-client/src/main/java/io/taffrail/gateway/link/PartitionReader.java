@@ -25,11 +25,11 @@ public interface PartitionReader {
      * Waits up to {@code maxWaitMs} for data at the offset, and reads whole batches, starting with
      * the one that contains it. Use a {@link ReadCursor}, which interprets the result.
      */
-    CompletableFuture<Answer<Fetched>> fetch(
+    CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs);
 
     /** As above, with the given isolation level. */
-    default CompletableFuture<Answer<Fetched>> fetch(
+    default CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
@@ -42,37 +42,37 @@ public interface PartitionReader {
      * The first offset whose timestamp is at or after the given one, or the log end if there is
      * none. {@link #EARLIEST} and {@link #LATEST} request the log start and end.
      */
-    CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs);
+    CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs);
 
     /** As above, with the log end of the given isolation level. */
-    default CompletableFuture<Answer<Long>> offset(
+    default CompletableFuture<CallResult<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation isolation) {
         return offset(partition, timestampMs);
     }
 
     /** As {@link #offset} for many partitions, with one request to each leader. */
-    default CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+    default CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs) {
         return ofEach(partitions, partition -> offset(partition, timestampMs));
     }
 
     /** As above, with the log ends of the given isolation level. */
-    default CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+    default CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
         return ofEach(partitions, partition -> offset(partition, timestampMs, isolation));
     }
 
-    private static CompletableFuture<Map<TopicPartition, Answer<Long>>> ofEach(
+    private static CompletableFuture<Map<TopicPartition, CallResult<Long>>> ofEach(
             Collection<TopicPartition> partitions,
-            Function<TopicPartition, CompletableFuture<Answer<Long>>> ask) {
-        CompletableFuture<Map<TopicPartition, Answer<Long>>> all =
+            Function<TopicPartition, CompletableFuture<CallResult<Long>>> query) {
+        CompletableFuture<Map<TopicPartition, CallResult<Long>>> all =
                 CompletableFuture.completedFuture(new HashMap<>());
         for (TopicPartition partition : new LinkedHashSet<>(partitions)) {
             all =
                     all.thenCombine(
-                            ask.apply(partition),
-                            (found, answer) -> {
-                                found.put(partition, answer);
+                            query.apply(partition),
+                            (found, response) -> {
+                                found.put(partition, response);
                                 return found;
                             });
         }
@@ -96,10 +96,11 @@ public interface PartitionReader {
 
     /**
      * The result of a fetch.
+     *
      * @param batches zero or more batches; the first may begin before the requested offset. With
-     * {@code read_committed}, the batches of aborted transactions are empty
+     *     {@code read_committed}, the batches of aborted transactions are empty
      * @param endOffset how far the reader may currently read: the high watermark or, with {@code
-     * read_committed}, the last stable offset, where the first open transaction begins
+     *     read_committed}, the last stable offset, where the first open transaction begins
      */
     record Fetched(ByteBuffer batches, long highWatermark, long logStartOffset, long endOffset) {
 

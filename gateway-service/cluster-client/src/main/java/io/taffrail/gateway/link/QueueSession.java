@@ -21,7 +21,7 @@ public interface QueueSession {
      * @param bytesMax can be exceeded by the first batch
      * @param lockMs or {@link QueueCommand#BY_SETTING}
      */
-    Answer<Received> receive(int recordsMax, int bytesMax, long lockMs);
+    CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs);
 
     /** What the leaders last reported. */
     Holding holding();
@@ -37,6 +37,7 @@ public interface QueueSession {
 
     /**
      * Does not block. The future never fails.
+     *
      * @param step what happens to the unsettled records
      */
     CompletableFuture<?> close(WorkerSession.Step step);

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchHeader;
@@ -30,7 +30,7 @@ public sealed interface Read {
             var header = new BatchHeader();
             try (var batch = newReader()) {
                 for (int at = bytes.position();
-                        header.wrapIfWhole(bytes, at);
+                        header.wrapIfComplete(bytes, at);
                         at += header.sizeInBytes()) {
                     if (!header.isCrcValid()) {
                         throw new CorruptBatchException(
@@ -55,17 +55,17 @@ public sealed interface Read {
 
     /** Nothing was read, and there may be records. */
     sealed interface Failure extends Read {
-        Rejected why();
+        Rejection why();
     }
 
     /** A retry may succeed: the leader is moving, opening its log or newly elected. */
-    record NotAvailable(Rejected why) implements Failure {}
+    record NotAvailable(Rejection why) implements Failure {}
 
     /** The offset is before the start of the log or after its end. */
-    record OutOfRange(Rejected why) implements Failure {}
+    record OutOfRange(Rejection why) implements Failure {}
 
     /** A retry would fail too: the topic is deleted, or its only copy is damaged. */
-    record Failed(Rejected why) implements Failure {}
+    record Failed(Rejection why) implements Failure {}
 
     /** Receives a reader that is positioned on a record. */
     @FunctionalInterface
@@ -77,7 +77,7 @@ public sealed interface Read {
     }
 
     /** Classifies the error of a fetch or of a request for offsets. */
-    static Failure failure(Rejected why) {
+    static Failure failure(Rejection why) {
         ErrorCode reason = why.reason();
         if (reason == ErrorCode.OFFSET_OUT_OF_RANGE) {
             return new OutOfRange(why);
@@ -91,11 +91,11 @@ public sealed interface Read {
      * A broker can learn of a new topic or partition later than the gateway. While the gateway's
      * metadata has the topic, a leader that does not know it is therefore only unavailable.
      */
-    static <T> Answer<T> ofLeader(Answer<T> response, UUID topicId, MetadataImage image) {
-        if (response instanceof Answer.Refused<T>(Rejected why)
+    static <T> CallResult<T> ofLeader(CallResult<T> response, UUID topicId, MetadataImage image) {
+        if (response instanceof CallResult.Failure<T>(Rejection why)
                 && why.reason().isUnknownTopic()
                 && image.topic(topicId) instanceof TopicImage topic) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.LEADER_NOT_AVAILABLE,
                     "a partition of topic "
                             + topic.name()
@@ -109,11 +109,11 @@ public sealed interface Read {
         return new BatchReader(256 << 20, 1L << 30);
     }
 
-    static boolean isRetriable(Rejected why) {
+    static boolean isRetriable(Rejection why) {
         return failure(why) instanceof NotAvailable;
     }
 
-    static Rejected corrupt(CorruptBatchException e) {
-        return new Rejected(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+    static Rejection corrupt(CorruptBatchException e) {
+        return new Rejection(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
     }
 }

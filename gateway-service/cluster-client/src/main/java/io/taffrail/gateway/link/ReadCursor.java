@@ -1,8 +1,8 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
@@ -139,7 +139,7 @@ public final class ReadCursor {
         if (bytes.hasRemaining()) {
             var header = new BatchHeader();
             for (int at = bytes.position();
-                    header.wrapIfWhole(bytes, at);
+                    header.wrapIfComplete(bytes, at);
                     at += header.sizeInBytes()) {
                 position = Math.max(position, header.nextOffset());
             }
@@ -153,7 +153,7 @@ public final class ReadCursor {
         return isAtEnd(fetched)
                 ? new Read.CaughtUp()
                 : new Read.NotAvailable(
-                        new Rejected(
+                        new Rejection(
                                 ErrorCode.OFFSET_NOT_AVAILABLE,
                                 "the leader of "
                                         + partition

@@ -10,6 +10,6 @@ public interface RecordDeletion {
      * @param firstKept for each partition, the offset before which all records are deleted
      * @return the new log start offset of each partition, or an error
      */
-    CompletableFuture<Map<TopicPartition, Answer<Long>>> deleteBefore(
+    CompletableFuture<Map<TopicPartition, CallResult<Long>>> deleteBefore(
             Map<TopicPartition, Long> firstKept);
 }

@@ -14,8 +14,9 @@ public interface TransactionMarkers {
 
     /**
      * The outcome of a transaction, for the partitions of one node.
+     *
      * @param isEpochBumped whether the producer epoch is higher than that of all records in the
-     * transaction, so that a late marker cannot end another transaction
+     *     transaction, so that a late marker cannot end another transaction
      * @param coordinatorEpoch distinguishes the transaction's current coordinator from earlier ones
      */
     record Marker(
@@ -31,6 +32,6 @@ public interface TransactionMarkers {
      * @param slot requests in the same slot get their responses in order
      * @return for each marker, the partitions that rejected it, and why
      */
-    CompletableFuture<Answer<List<Map<TopicPartition, ErrorCode>>>> write(
+    CompletableFuture<CallResult<List<Map<TopicPartition, ErrorCode>>>> write(
             int nodeId, int slot, List<Marker> markers);
 }

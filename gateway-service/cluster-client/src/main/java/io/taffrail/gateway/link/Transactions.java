@@ -18,39 +18,41 @@ public interface Transactions {
     /**
      * Makes this gateway the only producer for the transactional id. The previous producer is
      * fenced, and its open transaction is aborted before this completes.
+     *
      * @param timeoutMs the time after which the coordinator aborts a transaction
      */
-    CompletableFuture<Answer<ProducerIdentity>> begin(String transactionalId, int timeoutMs);
+    CompletableFuture<CallResult<ProducerIdentity>> begin(String transactionalId, int timeoutMs);
 
     /**
      * Adds partitions to the transaction with a single entry in the coordinator's log. Otherwise
      * each partition is added by its first write, with a separate entry, so an error here is not
      * fatal.
      */
-    default CompletableFuture<Answer<ClusterAdmin.Done>> add(
+    default CompletableFuture<CallResult<ClusterAdmin.Done>> add(
             String transactionalId,
             ProducerIdentity producer,
             Collection<TopicPartition> partitions) {
-        return CompletableFuture.completedFuture(Answer.of(ClusterAdmin.Done.DONE));
+        return CompletableFuture.completedFuture(CallResult.of(ClusterAdmin.Done.DONE));
     }
 
     /**
      * As {@link PartitionWriter#produce} with acks=all.
+     *
      * @param batch must have the transactional flag, the producer identity, and sequence numbers
-     * that restart at 0 in each partition for each transaction
+     *     that restart at 0 in each partition for each transaction
      */
-    CompletableFuture<Answer<Produced>> produce(
+    CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs);
 
     /** Commits a group's offsets as part of the transaction. */
-    CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity producer,
             String group,
             Map<TopicPartition, Long> nextOffsets);
 
     /** As above, but rejected if the member no longer owns one of the partitions. */
-    default CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    default CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity producer,
             Committer by,
@@ -61,8 +63,9 @@ public interface Transactions {
     /**
      * Ends the transaction. Completes when every partition has its marker, so that {@code
      * read_committed} consumers can see all of it.
+     *
      * @return the producer identity for the next transaction
      */
-    CompletableFuture<Answer<ProducerIdentity>> end(
+    CompletableFuture<CallResult<ProducerIdentity>> end(
             String transactionalId, ProducerIdentity producer, boolean isCommitted);
 }

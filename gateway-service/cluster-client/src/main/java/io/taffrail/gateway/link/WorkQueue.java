@@ -25,7 +25,7 @@ public interface WorkQueue {
         WorkQueue of(String topic, String group, Access user);
 
         /** The queues that the user may describe; an error if any coordinator does not respond. */
-        CompletableFuture<Answer<List<Listed>>> list(Access user);
+        CompletableFuture<CallResult<List<Listed>>> list(Access user);
     }
 
     /**
@@ -37,23 +37,24 @@ public interface WorkQueue {
      * Creates the queue unless it exists. It starts at the earliest record, unless the group sets
      * share.auto.offset.reset.
      */
-    CompletableFuture<Answer<Done>> create();
+    CompletableFuture<CallResult<Done>> create();
 
     /** The first step of {@link #create}. It fails if the id belongs to another kind of group. */
-    CompletableFuture<Answer<Done>> register();
+    CompletableFuture<CallResult<Done>> register();
 
     /** Whether the group has state in partition 0, which is the first to be deleted. */
-    CompletableFuture<Answer<Boolean>> exists();
+    CompletableFuture<CallResult<Boolean>> exists();
 
     /** Whether the group has started in any topic, so that its settings are in use. */
-    CompletableFuture<Answer<Boolean>> isGroupInUse();
+    CompletableFuture<CallResult<Boolean>> isGroupInUse();
 
     /**
      * Starts a worker. Nothing is sent until its first receive.
+     *
      * @param limit the maximum number of unsettled records, or {@link WorkerSession#UNLIMITED}
      * @param onMissing called if some partition has no queue; creates it or returns an error
      */
-    QueueSession open(int limit, Supplier<Answer<Done>> onMissing);
+    QueueSession open(int limit, Supplier<CallResult<Done>> onMissing);
 
     /** Starts a worker that has no limit, and creates the queue whenever it is missing. */
     default QueueSession open() {
@@ -75,19 +76,19 @@ public interface WorkQueue {
      * @param millis the delay of RELEASE and RETURN, the lock duration of RENEW, or {@link
      *     QueueCommand#BY_SETTING}
      */
-    CompletableFuture<Answer<List<QueueResult>>> settle(
+    CompletableFuture<CallResult<List<QueueResult>>> settle(
             List<String> receipts, Action action, long millis, @Nullable String reason);
 
     /**
      * One result for each partition. GROUP_ID_NOT_FOUND means that the group has not started there.
      */
-    CompletableFuture<Answer<List<QueueResult>>> counts();
+    CompletableFuture<CallResult<List<QueueResult>>> counts();
 
     /** Delivers the records of up to that many dead letters again, to this group only. Blocks. */
-    Answer<Redriven> redrive(int lettersMax);
+    CallResult<Redriven> redrive(int lettersMax);
 
     /** Deletes the group's progress in the topic; NON_EMPTY_GROUP while it has Kafka members. */
-    CompletableFuture<Answer<Done>> delete();
+    CompletableFuture<CallResult<Done>> delete();
 
     /**
      * @param examined dead letters that were read, including those of other queues

@@ -55,25 +55,25 @@ public final class MemoryAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Acl>>> acls(AclFilter filter) {
+    public CompletableFuture<CallResult<List<Acl>>> acls(AclFilter filter) {
         return given(access().acls().stream().filter(filter::selects).toList());
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> addAcls(List<Acl> acls) {
+    public CompletableFuture<CallResult<Done>> addAcls(List<Acl> acls) {
         acls.forEach(acl -> cluster.apply(new AclAdded(acl)));
         return given(Done.DONE);
     }
 
     @Override
-    public CompletableFuture<Answer<List<Acl>>> removeAcls(AclFilter filter) {
+    public CompletableFuture<CallResult<List<Acl>>> removeAcls(AclFilter filter) {
         List<Acl> gone = access().acls().stream().filter(filter::selects).toList();
         gone.forEach(acl -> cluster.apply(new AclRemoved(acl)));
         return given(gone);
     }
 
     @Override
-    public CompletableFuture<Answer<List<User>>> users() {
+    public CompletableFuture<CallResult<List<User>>> users() {
         return given(
                 access().users().stream()
                         .map(user ->
@@ -83,7 +83,7 @@ public final class MemoryAccess implements AccessAdmin {
 
     /** The password itself is the stored key, so that tests can see it. */
     @Override
-    public CompletableFuture<Answer<Done>> setPassword(String user, String password) {
+    public CompletableFuture<CallResult<Done>> setPassword(String user, String password) {
         cluster.apply(
                 new CredentialChanged(
                         user,
@@ -93,9 +93,9 @@ public final class MemoryAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deletePassword(String user) {
+    public CompletableFuture<CallResult<Done>> deletePassword(String user) {
         if (access().credentials(user).isEmpty()) {
-            return refused("user " + user + " has no password");
+            return rejected("user " + user + " has no password");
         }
         List.copyOf(access().credentials(user).keySet())
                 .forEach(mechanism -> cluster.apply(new CredentialChanged(user, mechanism, null)));
@@ -103,42 +103,43 @@ public final class MemoryAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Map<QuotaEntity, Map<String, Double>>>> quotas() {
+    public CompletableFuture<CallResult<Map<QuotaEntity, Map<String, Double>>>> quotas() {
         Map<QuotaEntity, Map<String, Double>> quotas = new TreeMap<>();
         access().quotas().forEach((entity, values) -> quotas.put(entity, Map.copyOf(values)));
         return given(quotas);
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> setQuotas(
+    public CompletableFuture<CallResult<Done>> setQuotas(
             QuotaEntity entity, Map<String, @Nullable Double> values, boolean validateOnly) {
         if (validateOnly) {
-            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+            return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
         }
         values.forEach((key, value) -> cluster.apply(new QuotaChanged(entity, key, value)));
         return given(Done.DONE);
     }
 
     @Override
-    public CompletableFuture<Answer<List<ApiKey>>> keys(@Nullable String user) {
+    public CompletableFuture<CallResult<List<ApiKey>>> keys(@Nullable String user) {
         List<ApiKey> keys = new ArrayList<>(access().apiKeys().values());
         keys.removeIf(key -> user != null && !user.equals(key.user()));
         return given(keys);
     }
 
     @Override
-    public CompletableFuture<Answer<KeyText>> createKey(
+    public CompletableFuture<CallResult<KeyText>> createKey(
             String user, long expiresMs, String label, Origin origin) {
-        KeyText text = KeyText.make(random);
+        KeyText text = KeyText.generate(random);
         cluster.apply(
-                new ApiKeyChanged(text.id(), text.kept(user, 0, expiresMs).with(label, origin)));
+                new ApiKeyChanged(
+                        text.id(), text.toStored(user, 0, expiresMs).with(label, origin)));
         return given(text);
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deleteKey(String id) {
+    public CompletableFuture<CallResult<Done>> deleteKey(String id) {
         if (!access().apiKeys().containsKey(id)) {
-            return refused("there is no key " + id);
+            return rejected("there is no key " + id);
         }
         cluster.apply(new ApiKeyChanged(id, null));
         return given(Done.DONE);
@@ -146,7 +147,7 @@ public final class MemoryAccess implements AccessAdmin {
 
     /** Without the controller's cascades. */
     @Override
-    public CompletableFuture<Answer<Done>> change(AccessChange change) {
+    public CompletableFuture<CallResult<Done>> change(AccessChange change) {
         switch (change) {
             case CreateKey(ApiKey key) -> cluster.apply(new ApiKeyChanged(key.id(), key));
             case DeleteUser c -> deletePassword(c.user());
@@ -171,12 +172,12 @@ public final class MemoryAccess implements AccessAdmin {
         return given(Done.DONE);
     }
 
-    private static <T> CompletableFuture<Answer<T>> given(T value) {
-        return CompletableFuture.completedFuture(Answer.of(value));
+    private static <T> CompletableFuture<CallResult<T>> given(T value) {
+        return CompletableFuture.completedFuture(CallResult.of(value));
     }
 
-    private static <T> CompletableFuture<Answer<T>> refused(String message) {
+    private static <T> CompletableFuture<CallResult<T>> rejected(String message) {
         return CompletableFuture.completedFuture(
-                Answer.refused(ErrorCode.RESOURCE_NOT_FOUND, message));
+                CallResult.failure(ErrorCode.RESOURCE_NOT_FOUND, message));
     }
 }

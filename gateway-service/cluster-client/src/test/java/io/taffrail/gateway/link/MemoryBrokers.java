@@ -14,7 +14,7 @@ import io.taffrail.protocol.wire.BrokerCounters.Directory;
 import io.taffrail.protocol.wire.BrokerCounters.Follower;
 import io.taffrail.protocol.wire.BrokerCounters.Replica;
 import io.taffrail.protocol.wire.BrokerCounters.Topic;
-import io.taffrail.protocol.wire.PartitionStanding;
+import io.taffrail.protocol.wire.PartitionStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,18 +68,18 @@ public final class MemoryBrokers implements BrokerProbe {
 
     /** Every replica has the whole log, except on stuck brokers. */
     @Override
-    public synchronized CompletableFuture<Answer<PartitionStanding>> standing(
+    public synchronized CompletableFuture<CallResult<PartitionStatus>> partitionStatus(
             TopicPartition partition) {
         PartitionImage image =
                 cluster.image().topic(partition.topic()).partitions().get(partition.partition());
         if (silent.contains(image.leader())) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
+                    CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
         }
         long end = cluster.endOffset(partition);
         return CompletableFuture.completedFuture(
-                Answer.of(
-                        new PartitionStanding(
+                CallResult.of(
+                        new PartitionStatus(
                                 image.leaderEpoch(),
                                 end,
                                 end,
@@ -87,24 +87,24 @@ public final class MemoryBrokers implements BrokerProbe {
                                 image.replicas().stream()
                                         .filter(id -> id != image.leader())
                                         .map(id ->
-                                                new PartitionStanding.Follower(
+                                                new PartitionStatus.Follower(
                                                         id,
                                                         Math.min(end, stuck.getOrDefault(id, end))))
                                         .toList())));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<BrokerCounters>> counters(
+    public synchronized CompletableFuture<CallResult<BrokerCounters>> counters(
             int brokerId, long knownStamp, @Nullable String topic) {
         if (silent.contains(brokerId)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
+                    CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
         }
         boolean hasCounters = brokerId == 1;
         stopwatchMs += 1_000;
         List<Topic> counted = hasCounters ? List.copyOf(topics.values()) : List.of();
         return CompletableFuture.completedFuture(
-                Answer.of(
+                CallResult.of(
                         new BrokerCounters(
                                 stopwatchMs,
                                 stamp,
@@ -124,7 +124,7 @@ public final class MemoryBrokers implements BrokerProbe {
 
     /** Half of the disk is free, and the first partition of each counted topic holds its bytes. */
     @Override
-    public synchronized CompletableFuture<Answer<Storage>> storage(int brokerId) {
+    public synchronized CompletableFuture<CallResult<Storage>> storage(int brokerId) {
         Map<TopicPartition, Long> logBytes = new HashMap<>();
         if (brokerId == 1) {
             topics.forEach(
@@ -132,16 +132,16 @@ public final class MemoryBrokers implements BrokerProbe {
         }
         return CompletableFuture.completedFuture(
                 silent.contains(brokerId)
-                        ? Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test")
-                        : Answer.of(new Storage(DISK_BYTES, DISK_BYTES / 2, logBytes)));
+                        ? CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "silenced by the test")
+                        : CallResult.of(new Storage(DISK_BYTES, DISK_BYTES / 2, logBytes)));
     }
 
     /** A quarter of each log that the broker leads is uncompacted. */
     @Override
-    public synchronized CompletableFuture<Answer<BrokerCompaction>> compaction(
+    public synchronized CompletableFuture<CallResult<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic) {
         return CompletableFuture.completedFuture(
-                Answer.of(
+                CallResult.of(
                         new BrokerCompaction(
                                 1,
                                 0,
@@ -164,10 +164,10 @@ public final class MemoryBrokers implements BrokerProbe {
 
     /** The settings in this release's catalogue, and a listener that only the broker knows. */
     @Override
-    public synchronized CompletableFuture<Answer<List<BrokerSetting>>> settings(int brokerId) {
+    public synchronized CompletableFuture<CallResult<List<BrokerSetting>>> settings(int brokerId) {
         if (silent.contains(brokerId)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
+                    CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
         }
         var facts =
                 new NodeFacts(
@@ -181,7 +181,7 @@ public final class MemoryBrokers implements BrokerProbe {
                 new EffectiveConfigs(
                         MetadataImage.EMPTY, brokerId, Map.of("num.partitions", "3"), facts);
         return CompletableFuture.completedFuture(
-                Answer.of(
+                CallResult.of(
                         BrokerConfigs.all().keys().stream()
                                 .map(key ->
                                         new BrokerSetting(

@@ -38,18 +38,18 @@ public final class MemoryCluster extends MemoryTopics
                 thread.setDaemon(true);
                 return thread;
             });
-    private final ArrayDeque<ErrorCode> nextRefusals = new ArrayDeque<>();
-    private final ArrayDeque<ErrorCode> nextOffsetRefusals = new ArrayDeque<>();
-    private final ArrayDeque<ErrorCode> nextFetchRefusals = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextRejections = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextOffsetRejections = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextFetchRejections = new ArrayDeque<>();
     private final Gate writes = new Gate();
     private final Gate offsets = new Gate();
     private final Gate fetches = new Gate();
     private final MemoryTransactionDirectory transactionDirectory =
             new MemoryTransactionDirectory(this);
     private final AtomicLong producerIds = new AtomicLong(7000);
-    private final AtomicLong unansweredWrites = new AtomicLong();
+    private final AtomicLong pendingWrites = new AtomicLong();
     private volatile boolean isOlder;
-    private int lostAnswers;
+    private int lostResponses;
 
     public MemoryCluster() {
         apply(new MetadataEvent.ClusterCreated("memory-cluster-id"));
@@ -71,18 +71,18 @@ public final class MemoryCluster extends MemoryTopics
      * Rejects the next writes, one per reason. Whether a write is still appended depends on the
      * reason.
      */
-    public synchronized void refuseNext(ErrorCode... reasons) {
-        nextRefusals.addAll(List.of(reasons));
+    public synchronized void rejectNext(ErrorCode... reasons) {
+        nextRejections.addAll(List.of(reasons));
     }
 
     /** Rejects the next offset request. */
-    public synchronized void refuseNextOffset(ErrorCode reason) {
-        nextOffsetRefusals.add(reason);
+    public synchronized void rejectNextOffset(ErrorCode reason) {
+        nextOffsetRejections.add(reason);
     }
 
     /** Rejects the next fetches, one per reason. */
-    public synchronized void refuseNextFetches(ErrorCode... reasons) {
-        nextFetchRefusals.addAll(List.of(reasons));
+    public synchronized void rejectNextFetches(ErrorCode... reasons) {
+        nextFetchRejections.addAll(List.of(reasons));
     }
 
     /** Holds fetches until they are released. */
@@ -104,8 +104,8 @@ public final class MemoryCluster extends MemoryTopics
     }
 
     /** The number of batches sent with acks=0. */
-    public long unansweredWriteCount() {
-        return unansweredWrites.get();
+    public long pendingWriteCount() {
+        return pendingWrites.get();
     }
 
     public int heldWriteCount() {
@@ -170,57 +170,57 @@ public final class MemoryCluster extends MemoryTopics
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> deleteBefore(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> deleteBefore(
             Map<TopicPartition, Long> firstKept) {
-        Map<TopicPartition, Answer<Long>> answers = new HashMap<>();
+        Map<TopicPartition, CallResult<Long>> responses = new HashMap<>();
         firstKept.forEach((partition, offset) -> {
             deleteRecordsBefore(partition, offset);
-            answers.put(partition, Answer.of(offset));
+            responses.put(partition, CallResult.of(offset));
         });
-        return CompletableFuture.completedFuture(answers);
+        return CompletableFuture.completedFuture(responses);
     }
 
     @Override
-    public CompletableFuture<Answer<Produced>> produce(
-            TopicPartition partition, ByteBuffer batch, Acks acks, int timeoutMs) {
-        if (acks == Acks.NONE) {
-            unansweredWrites.incrementAndGet();
+    public CompletableFuture<CallResult<Produced>> produce(
+            TopicPartition partition, ByteBuffer batch, ProduceAcks acks, int timeoutMs) {
+        if (acks == ProduceAcks.NONE) {
+            pendingWrites.incrementAndGet();
             write(partition, batch, new CompletableFuture<>());
-            return CompletableFuture.completedFuture(Answer.of(new Produced(-1, -1)));
+            return CompletableFuture.completedFuture(CallResult.of(new Produced(-1, -1)));
         }
-        var answer = new CompletableFuture<Answer<Produced>>();
-        ErrorCode refusal;
+        var response = new CompletableFuture<CallResult<Produced>>();
+        ErrorCode rejection;
         synchronized (this) {
-            refusal = nextRefusals.poll();
+            rejection = nextRejections.poll();
         }
-        if (writes.holds(() -> write(partition, batch, answer))) {
-            return answer;
+        if (writes.holds(() -> write(partition, batch, response))) {
+            return response;
         }
-        if (refusal != null) {
-            answer.complete(Answer.refused(refusal, "refused by the test"));
+        if (rejection != null) {
+            response.complete(CallResult.failure(rejection, "refused by the test"));
         } else {
-            write(partition, batch, answer);
+            write(partition, batch, response);
         }
-        return answer;
+        return response;
     }
 
     private void write(
             TopicPartition partition,
             ByteBuffer batch,
-            CompletableFuture<Answer<Produced>> answer) {
+            CompletableFuture<CallResult<Produced>> response) {
         MemoryLog log = logs.get(partition);
         if (log == null) {
-            answer.complete(missing(partition));
+            response.complete(missing(partition));
             return;
         }
         MemoryLog.Written written = log.write(batch);
-        answer.complete(written.answer());
+        response.complete(written.response());
         written.woken().forEach(timers::execute);
     }
 
     /** Drops the responses to the next conditional writes, after the record was written. */
-    public synchronized void loseNextAnswers(int count) {
-        lostAnswers = count;
+    public synchronized void loseNextResponses(int count) {
+        lostResponses = count;
     }
 
     /** While set, broker 1 acts as a release without conditional writes. */
@@ -229,119 +229,123 @@ public final class MemoryCluster extends MemoryTopics
     }
 
     @Override
-    public CompletableFuture<Answer<AppendOutcome>> appendIf(
+    public CompletableFuture<CallResult<AppendOutcome>> appendIf(
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs) {
         if (isOlder) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(ErrorCode.UNSUPPORTED_VERSION, "broker 1: upgrade it"));
+                    CallResult.failure(ErrorCode.UNSUPPORTED_VERSION, "broker 1: upgrade it"));
         }
         MemoryLog log = logs.get(partition);
         if (log == null) {
             return CompletableFuture.completedFuture(missing(partition));
         }
-        var written = new CompletableFuture<Answer<Produced>>();
+        var written = new CompletableFuture<CallResult<Produced>>();
         // The lock keeps the condition valid until the append.
         synchronized (log) {
             AppendOutcome obstacle = log.obstacle(batch, condition);
             if (obstacle != null) {
-                return CompletableFuture.completedFuture(Answer.of(obstacle));
+                return CompletableFuture.completedFuture(CallResult.of(obstacle));
             }
             write(partition, batch, written);
         }
         synchronized (this) {
-            if (lostAnswers > 0) {
-                lostAnswers--;
+            if (lostResponses > 0) {
+                lostResponses--;
                 return CompletableFuture.completedFuture(
-                        Answer.refused(ErrorCode.NETWORK_EXCEPTION, "lost by the test"));
+                        CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "lost by the test"));
             }
         }
         return written.thenApply(
-                answer -> answer.map(at -> new AppendOutcome.Appended(at.baseOffset(), -1)));
+                response -> response.map(at -> new AppendOutcome.Appended(at.baseOffset(), -1)));
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
         return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
             int maxWaitMs,
             Isolation isolation) {
-        var later = new CompletableFuture<Answer<Fetched>>();
+        var later = new CompletableFuture<CallResult<Fetched>>();
         if (fetches.holds(
                 () ->
                         fetch(partition, offset, maxBytes, maxWaitMs, isolation)
                                 .thenAccept(later::complete))) {
             return later;
         }
-        ErrorCode refusal;
+        ErrorCode rejection;
         synchronized (this) {
-            refusal = nextFetchRefusals.poll();
+            rejection = nextFetchRejections.poll();
         }
-        if (refusal != null) {
+        if (rejection != null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(refusal, "refused by the test"));
+                    CallResult.failure(rejection, "refused by the test"));
         }
         MemoryLog log = logs.get(partition);
         if (log == null) {
             return CompletableFuture.completedFuture(missing(partition));
         }
-        var answer = new CompletableFuture<Answer<Fetched>>();
+        var response = new CompletableFuture<CallResult<Fetched>>();
         Runnable again =
                 () ->
                         fetch(partition, offset, maxBytes, maxWaitMs, isolation)
-                                .thenAccept(answer::complete);
-        Answer<Fetched> found =
+                                .thenAccept(response::complete);
+        CallResult<Fetched> found =
                 log.read(offset, maxBytes, isolation, maxWaitMs == 0 ? null : again);
         if (found != null) {
             return CompletableFuture.completedFuture(found);
         }
         timers.schedule(
-                () -> fetch(partition, offset, maxBytes, 0, isolation).thenAccept(answer::complete),
+                () ->
+                        fetch(partition, offset, maxBytes, 0, isolation)
+                                .thenAccept(response::complete),
                 maxWaitMs,
                 TimeUnit.MILLISECONDS);
-        return answer;
+        return response;
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
         return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(
+    public CompletableFuture<CallResult<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation isolation) {
-        var later = new CompletableFuture<Answer<Long>>();
+        var later = new CompletableFuture<CallResult<Long>>();
         if (offsets.holds(
                 () -> offset(partition, timestampMs, isolation).thenAccept(later::complete))) {
             return later;
         }
-        ErrorCode refusal;
+        ErrorCode rejection;
         synchronized (this) {
-            refusal = nextOffsetRefusals.poll();
+            rejection = nextOffsetRejections.poll();
         }
-        if (refusal != null) {
+        if (rejection != null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(refusal, "refused by the test"));
+                    CallResult.failure(rejection, "refused by the test"));
         }
         MemoryLog log = logs.get(partition);
         return CompletableFuture.completedFuture(
-                log == null ? missing(partition) : Answer.of(log.offset(timestampMs, isolation)));
+                log == null
+                        ? missing(partition)
+                        : CallResult.of(log.offset(timestampMs, isolation)));
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> newProducerId() {
+    public CompletableFuture<CallResult<ProducerIdentity>> newProducerId() {
         return CompletableFuture.completedFuture(
-                Answer.of(new ProducerIdentity(producerIds.getAndIncrement(), (short) 0)));
+                CallResult.of(new ProducerIdentity(producerIds.getAndIncrement(), (short) 0)));
     }
 
-    private static <T> Answer<T> missing(TopicPartition partition) {
-        return Answer.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no " + partition);
+    private static <T> CallResult<T> missing(TopicPartition partition) {
+        return CallResult.failure(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no " + partition);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import io.taffrail.protocol.wire.AppendOutcome.Appended;
 import io.taffrail.protocol.wire.AppendOutcome.Changed;
-import io.taffrail.protocol.wire.AppendOutcome.LookAgain;
+import io.taffrail.protocol.wire.AppendOutcome.ReadAgain;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,14 +26,14 @@ class MemoryConditionsTest {
         try (var cluster = new MemoryCluster()) {
             cluster.addTopic(PARTITION.topic(), 1);
 
-            assertThat(writeTwo(cluster, 0)).isEqualTo(Answer.of(new Appended(0, -1)));
-            assertThat(writeTwo(cluster, 2)).isEqualTo(Answer.of(new Appended(2, -1)));
-            assertThat(writeTwo(cluster, 2)).isEqualTo(Answer.of(new Changed(4)));
-            assertThat(writeTwo(cluster, 5)).isEqualTo(Answer.of(new LookAgain()));
+            assertThat(writeTwo(cluster, 0)).isEqualTo(CallResult.of(new Appended(0, -1)));
+            assertThat(writeTwo(cluster, 2)).isEqualTo(CallResult.of(new Appended(2, -1)));
+            assertThat(writeTwo(cluster, 2)).isEqualTo(CallResult.of(new Changed(4)));
+            assertThat(writeTwo(cluster, 5)).isEqualTo(CallResult.of(new ReadAgain()));
         }
     }
 
-    private static Answer<AppendOutcome> writeTwo(MemoryCluster cluster, long endOffset) {
+    private static CallResult<AppendOutcome> writeTwo(MemoryCluster cluster, long endOffset) {
         var writer = new BatchWriter(Compression.NONE, 1 << 20);
         writer.append(1_000, utf8("a"), utf8("1"), List.of());
         writer.append(1_000, utf8("b"), utf8("2"), List.of());

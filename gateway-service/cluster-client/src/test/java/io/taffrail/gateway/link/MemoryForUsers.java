@@ -49,37 +49,40 @@ public final class MemoryForUsers implements ClusterForUsers {
         this.history = history;
     }
 
-    private static <T> CompletableFuture<Answer<T>> ifAllowed(
-            boolean isAllowed, ErrorCode denial, Supplier<CompletableFuture<Answer<T>>> question) {
+    private static <T> CompletableFuture<CallResult<T>> ifAllowed(
+            boolean isAllowed,
+            ErrorCode denial,
+            Supplier<CompletableFuture<CallResult<T>>> question) {
         return isAllowed
                 ? question.get()
-                : CompletableFuture.completedFuture(Answer.refused(denial, "a right is missing"));
+                : CompletableFuture.completedFuture(
+                        CallResult.failure(denial, "a right is missing"));
     }
 
-    private static <T> CompletableFuture<Answer<T>> onTopic(
+    private static <T> CompletableFuture<CallResult<T>> onTopic(
             Access user,
             Operation operation,
             String topic,
-            Supplier<CompletableFuture<Answer<T>>> question) {
+            Supplier<CompletableFuture<CallResult<T>>> question) {
         return ifAllowed(
                 user.allows(operation, ResourceKind.TOPIC, topic),
                 ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                 question);
     }
 
-    private static <T> CompletableFuture<Answer<T>> onGroup(
+    private static <T> CompletableFuture<CallResult<T>> onGroup(
             Access user,
             Operation operation,
             String group,
-            Supplier<CompletableFuture<Answer<T>>> question) {
+            Supplier<CompletableFuture<CallResult<T>>> question) {
         return ifAllowed(
                 user.allows(operation, ResourceKind.GROUP, group),
                 ErrorCode.GROUP_AUTHORIZATION_FAILED,
                 question);
     }
 
-    private static <T> CompletableFuture<Answer<T>> onCluster(
-            Access user, Operation operation, Supplier<CompletableFuture<Answer<T>>> question) {
+    private static <T> CompletableFuture<CallResult<T>> onCluster(
+            Access user, Operation operation, Supplier<CompletableFuture<CallResult<T>>> question) {
         return ifAllowed(
                 user.allowsOnCluster(operation), ErrorCode.CLUSTER_AUTHORIZATION_FAILED, question);
     }
@@ -88,7 +91,7 @@ public final class MemoryForUsers implements ClusterForUsers {
     public ClusterAdmin admin(Access user) {
         return new ClusterAdmin() {
             @Override
-            public CompletableFuture<Answer<Done>> createTopic(
+            public CompletableFuture<CallResult<Done>> createTopic(
                     NewTopic topic, boolean validateOnly) {
                 return ifAllowed(
                         user.allowsOnCluster(CREATE)
@@ -98,14 +101,14 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<Done>> deleteTopic(
+            public CompletableFuture<CallResult<Done>> deleteTopic(
                     TopicImage topic, boolean validateOnly) {
                 return onTopic(
                         user, DELETE, topic.name(), () -> cluster.deleteTopic(topic, validateOnly));
             }
 
             @Override
-            public CompletableFuture<Answer<Done>> createPartitions(
+            public CompletableFuture<CallResult<Done>> createPartitions(
                     String topic, int totalCount, boolean validateOnly) {
                 return onTopic(
                         user,
@@ -115,9 +118,9 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<Done>> alterConfigs(
+            public CompletableFuture<CallResult<Done>> alterConfigs(
                     ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
-                Supplier<CompletableFuture<Answer<Done>>> change =
+                Supplier<CompletableFuture<CallResult<Done>>> change =
                         () -> cluster.alterConfigs(resource, changes, validateOnly);
                 return switch (resource.type()) {
                     case TOPIC -> onTopic(user, ALTER_CONFIGS, resource.name(), change);
@@ -127,7 +130,7 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<ProducerIdentity>> newProducerId() {
+            public CompletableFuture<CallResult<ProducerIdentity>> newProducerId() {
                 return cluster.newProducerId();
             }
         };
@@ -137,14 +140,14 @@ public final class MemoryForUsers implements ClusterForUsers {
     public ClusterOperations operations(Access user) {
         return new ClusterOperations() {
             @Override
-            public CompletableFuture<Answer<List<Outcome>>> reassign(
+            public CompletableFuture<CallResult<List<Outcome>>> reassign(
                     List<Move> moves, boolean mayResize, boolean validateOnly) {
                 return onCluster(
                         user, ALTER, () -> operations.reassign(moves, mayResize, validateOnly));
             }
 
             @Override
-            public CompletableFuture<Answer<List<Outcome>>> electLeaders(
+            public CompletableFuture<CallResult<List<Outcome>>> electLeaders(
                     boolean unclean,
                     @Nullable List<TopicPartition> partitions,
                     boolean validateOnly) {
@@ -155,23 +158,23 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<ClusterAdmin.Done>> unregister(int nodeId) {
+            public CompletableFuture<CallResult<ClusterAdmin.Done>> unregister(int nodeId) {
                 return onCluster(user, ALTER, () -> operations.unregister(nodeId));
             }
 
             @Override
-            public CompletableFuture<Answer<Quorum>> describeQuorum() {
+            public CompletableFuture<CallResult<Quorum>> describeQuorum() {
                 return onCluster(user, DESCRIBE, operations::describeQuorum);
             }
 
             @Override
-            public CompletableFuture<Answer<ClusterAdmin.Done>> addVoter(
+            public CompletableFuture<CallResult<ClusterAdmin.Done>> addVoter(
                     int id, String host, int port) {
                 return onCluster(user, ALTER, () -> operations.addVoter(id, host, port));
             }
 
             @Override
-            public CompletableFuture<Answer<ClusterAdmin.Done>> removeVoter(int id) {
+            public CompletableFuture<CallResult<ClusterAdmin.Done>> removeVoter(int id) {
                 return onCluster(user, ALTER, () -> operations.removeVoter(id));
             }
         };
@@ -187,12 +190,12 @@ public final class MemoryForUsers implements ClusterForUsers {
     public GroupCalls groups(Access user) {
         return new GroupCalls() {
             @Override
-            public CompletableFuture<Answer<Beat>> heartbeat(Heartbeat heartbeat) {
+            public CompletableFuture<CallResult<HeartbeatResponse>> heartbeat(Heartbeat heartbeat) {
                 return onGroup(user, READ, heartbeat.group(), () -> groups.heartbeat(heartbeat));
             }
 
             @Override
-            public CompletableFuture<Answer<Committed>> commit(
+            public CompletableFuture<CallResult<Committed>> commit(
                     String group,
                     String memberId,
                     int memberEpoch,
@@ -206,7 +209,7 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
+            public CompletableFuture<CallResult<Map<TopicPartition, Position>>> positions(
                     String group, List<TopicPartition> partitions) {
                 return onGroup(user, DESCRIBE, group, () -> groups.positions(group, partitions));
             }
@@ -214,13 +217,13 @@ public final class MemoryForUsers implements ClusterForUsers {
     }
 
     @Override
-    public GroupDirectory groupDirectory(Access user) {
-        return new GroupDirectory() {
+    public GroupAdmin groupDirectory(Access user) {
+        return new GroupAdmin() {
             @Override
-            public CompletableFuture<Answer<List<Listed>>> list() {
+            public CompletableFuture<CallResult<List<Listed>>> list() {
                 return groups.list()
-                        .thenApply(answer ->
-                                answer.map(all ->
+                        .thenApply(response ->
+                                response.map(all ->
                                         all.stream()
                                                 .filter(group ->
                                                         user.allows(
@@ -231,25 +234,25 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<Description>> describe(String group) {
+            public CompletableFuture<CallResult<Description>> describe(String group) {
                 return onGroup(user, DESCRIBE, group, () -> groups.describe(group));
             }
 
             @Override
-            public CompletableFuture<Answer<Map<TopicPartition, Long>>> offsets(String group) {
+            public CompletableFuture<CallResult<Map<TopicPartition, Long>>> offsets(String group) {
                 return onGroup(user, DESCRIBE, group, () -> groups.offsets(group));
             }
 
             @Override
-            public CompletableFuture<Map<String, Answer<Standing>>> standings(
-                    Collection<String> asked) {
-                return groups.standings(asked)
+            public CompletableFuture<Map<String, CallResult<GroupStatus>>> statuses(
+                    Collection<String> requested) {
+                return groups.statuses(requested)
                         .thenApply(all -> {
-                            Map<String, Answer<Standing>> seen = new HashMap<>(all);
+                            Map<String, CallResult<GroupStatus>> seen = new HashMap<>(all);
                             seen.replaceAll((group, standing) ->
                                     user.allows(DESCRIBE, ResourceKind.GROUP, group)
                                             ? standing
-                                            : Answer.refused(
+                                            : CallResult.failure(
                                                     ErrorCode.GROUP_AUTHORIZATION_FAILED,
                                                     "a right is missing"));
                             return seen;
@@ -262,14 +265,14 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<Forgotten>> delete(String group) {
+            public CompletableFuture<CallResult<Deleted>> delete(String group) {
                 return onGroup(user, DELETE, group, () -> groups.delete(group));
             }
 
             @Override
-            public CompletableFuture<Answer<Forgotten>> forget(
+            public CompletableFuture<CallResult<Deleted>> deleteOffsets(
                     String group, Collection<TopicPartition> partitions) {
-                return onGroup(user, DELETE, group, () -> groups.forget(group, partitions));
+                return onGroup(user, DELETE, group, () -> groups.deleteOffsets(group, partitions));
             }
         };
     }
@@ -286,14 +289,14 @@ public final class MemoryForUsers implements ClusterForUsers {
             allowed.keySet()
                     .removeIf(each -> !user.allows(DELETE, ResourceKind.TOPIC, each.topic()));
             return cluster.deleteBefore(allowed)
-                    .thenApply(answers -> {
-                        Map<TopicPartition, Answer<Long>> all = new HashMap<>(answers);
+                    .thenApply(responses -> {
+                        Map<TopicPartition, CallResult<Long>> all = new HashMap<>(responses);
                         firstKept
                                 .keySet()
                                 .forEach(each ->
                                         all.putIfAbsent(
                                                 each,
-                                                Answer.refused(
+                                                CallResult.failure(
                                                         ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                                                         "a right is missing")));
                         return all;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * In-memory groups, which assign partitions round-robin and reassign one only after its owner has
  * released it.
  */
-public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups {
+public final class MemoryGroups implements GroupCalls, GroupAdmin, LocalGroups {
 
     private static final int INTERVAL_MS = 20;
 
@@ -39,7 +39,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     }
 
     private boolean isLoading;
-    private int refusedCommits;
+    private int rejectedCommits;
 
     public MemoryGroups(MemoryCluster cluster) {
         this.cluster = cluster;
@@ -60,11 +60,12 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Beat>> heartbeat(Heartbeat heartbeat) {
+    public synchronized CompletableFuture<CallResult<HeartbeatResponse>> heartbeat(
+            Heartbeat heartbeat) {
         Group group = groups.computeIfAbsent(heartbeat.group(), _ -> new Group());
         if (heartbeat.memberEpoch() == LEAVING) {
             group.members.remove(heartbeat.memberId());
-            return done(Answer.of(new Beat(LEAVING, INTERVAL_MS, null)));
+            return done(CallResult.of(new HeartbeatResponse(LEAVING, INTERVAL_MS, null)));
         }
         Member member = group.members.get(heartbeat.memberId());
         if (heartbeat.memberEpoch() == JOINING) {
@@ -73,7 +74,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
             group.members.put(heartbeat.memberId(), member);
             group.epoch++;
         } else if (member == null) {
-            return done(Answer.refused(ErrorCode.UNKNOWN_MEMBER_ID, "fenced by the test"));
+            return done(CallResult.failure(ErrorCode.UNKNOWN_MEMBER_ID, "fenced by the test"));
         }
         if (heartbeat.owned() != null) {
             member.owned = new HashSet<>(heartbeat.owned());
@@ -84,7 +85,9 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
         member.told = assigned;
         // An assigned partition counts as owned until it is released.
         member.owned.addAll(assigned);
-        return done(Answer.of(new Beat(group.epoch, INTERVAL_MS, isNews ? assigned : null)));
+        return done(
+                CallResult.of(
+                        new HeartbeatResponse(group.epoch, INTERVAL_MS, isNews ? assigned : null)));
     }
 
     private Set<TopicPartition> assigned(Group group, String memberId) {
@@ -115,35 +118,36 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     }
 
     /** The number of commits that were rejected because the coordinator was loading. */
-    public synchronized int refusedCommits() {
-        return refusedCommits;
+    public synchronized int rejectedCommits() {
+        return rejectedCommits;
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Committed>> commit(
+    public synchronized CompletableFuture<CallResult<Committed>> commit(
             String group,
             String memberId,
             int memberEpoch,
             Map<TopicPartition, Long> nextOffsets,
             Map<TopicPartition, String> notes) {
         if (isLoading) {
-            refusedCommits++;
-            return done(Answer.refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "loading"));
+            rejectedCommits++;
+            return done(CallResult.failure(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "loading"));
         }
         Group known = groups.computeIfAbsent(group, _ -> new Group());
         boolean isAlone = memberEpoch < 0 && known.members.isEmpty();
         if (!isAlone && !known.members.containsKey(memberId)) {
-            return done(Answer.refused(ErrorCode.UNKNOWN_MEMBER_ID, memberId + " is not a member"));
+            return done(
+                    CallResult.failure(ErrorCode.UNKNOWN_MEMBER_ID, memberId + " is not a member"));
         }
         nextOffsets.forEach((partition, offset) -> {
             known.committed.put(partition, offset);
             known.notes.put(partition, notes.getOrDefault(partition, ""));
         });
-        return done(Answer.of(Committed.DONE));
+        return done(CallResult.of(Committed.DONE));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
+    public synchronized CompletableFuture<CallResult<Map<TopicPartition, Position>>> positions(
             String group, List<TopicPartition> partitions) {
         Map<TopicPartition, Position> found = new HashMap<>();
         committed(group)
@@ -154,31 +158,31 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
                                         offset,
                                         groups.get(group).notes.getOrDefault(partition, ""))));
         found.keySet().retainAll(partitions);
-        return done(Answer.of(found));
+        return done(CallResult.of(found));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<List<Listed>>> list() {
+    public synchronized CompletableFuture<CallResult<List<Listed>>> list() {
         return done(
-                Answer.of(
+                CallResult.of(
                         groups.keySet().stream()
                                 .map(name -> new Listed(name, state(name), "consumer", "consumer"))
                                 .toList()));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Description>> describe(String name) {
+    public synchronized CompletableFuture<CallResult<Description>> describe(String name) {
         Group group = groups.get(name);
         if (group == null) {
-            return done(Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "no group " + name));
+            return done(CallResult.failure(ErrorCode.GROUP_ID_NOT_FOUND, "no group " + name));
         }
-        List<GroupDirectory.Member> members = new ArrayList<>();
+        List<GroupAdmin.Member> members = new ArrayList<>();
         group.members.forEach((id, member) ->
                 members.add(
-                        new GroupDirectory.Member(
+                        new GroupAdmin.Member(
                                 id, null, "client-" + id, "/127.0.0.1", Set.copyOf(member.owned))));
         return done(
-                Answer.of(
+                CallResult.of(
                         new Description(
                                 name,
                                 state(name),
@@ -191,13 +195,13 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     }
 
     @Override
-    public synchronized CompletableFuture<List<OwnGroup>> survey() {
-        List<OwnGroup> all = new ArrayList<>();
+    public synchronized CompletableFuture<List<LocalGroup>> survey() {
+        List<LocalGroup> all = new ArrayList<>();
         groups.forEach((name, group) -> {
             Set<TopicPartition> owned = new HashSet<>();
             group.members.values().forEach(member -> owned.addAll(member.owned));
             all.add(
-                    new OwnGroup(
+                    new LocalGroup(
                             name,
                             group.members.size(),
                             group.epoch,
@@ -208,34 +212,34 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, Answer<Standing>>> standings(
+    public synchronized CompletableFuture<Map<String, CallResult<GroupStatus>>> statuses(
             Collection<String> names) {
-        Map<String, Answer<Standing>> all = new HashMap<>();
+        Map<String, CallResult<GroupStatus>> all = new HashMap<>();
         for (String name : names) {
             all.put(
                     name,
                     describe(name)
                             .join()
-                            .map(group -> new Standing(group, Map.copyOf(committed(name)))));
+                            .map(group -> new GroupStatus(group, Map.copyOf(committed(name)))));
         }
         return CompletableFuture.completedFuture(all);
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Forgotten>> delete(String name) {
+    public synchronized CompletableFuture<CallResult<Deleted>> delete(String name) {
         Group group = groups.get(name);
         if (group == null) {
-            return done(Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "no group " + name));
+            return done(CallResult.failure(ErrorCode.GROUP_ID_NOT_FOUND, "no group " + name));
         }
         if (!group.members.isEmpty()) {
-            return done(Answer.refused(ErrorCode.NON_EMPTY_GROUP, name + " has members"));
+            return done(CallResult.failure(ErrorCode.NON_EMPTY_GROUP, name + " has members"));
         }
         groups.remove(name);
-        return done(Answer.of(Forgotten.DONE));
+        return done(CallResult.of(Deleted.DONE));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Forgotten>> forget(
+    public synchronized CompletableFuture<CallResult<Deleted>> deleteOffsets(
             String name, Collection<TopicPartition> partitions) {
         Group group = groups.get(name);
         boolean isRead =
@@ -244,10 +248,11 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
                                 partitions.stream()
                                         .anyMatch(each -> member.topics.contains(each.topic())));
         if (isRead) {
-            return done(Answer.refused(ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC, name + " reads it"));
+            return done(
+                    CallResult.failure(ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC, name + " reads it"));
         }
         group.committed.keySet().removeAll(partitions);
-        return done(Answer.of(Forgotten.DONE));
+        return done(CallResult.of(Deleted.DONE));
     }
 
     private String state(String name) {
@@ -255,11 +260,12 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Map<TopicPartition, Long>>> offsets(String name) {
-        return done(Answer.of(committed(name)));
+    public synchronized CompletableFuture<CallResult<Map<TopicPartition, Long>>> offsets(
+            String name) {
+        return done(CallResult.of(committed(name)));
     }
 
-    private static <T> CompletableFuture<Answer<T>> done(Answer<T> answer) {
-        return CompletableFuture.completedFuture(answer);
+    private static <T> CompletableFuture<CallResult<T>> done(CallResult<T> response) {
+        return CompletableFuture.completedFuture(response);
     }
 }

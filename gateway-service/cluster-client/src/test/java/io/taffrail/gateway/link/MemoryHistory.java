@@ -36,9 +36,9 @@ public final class MemoryHistory implements ClusterHistory {
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<List<HistoryLine>>> lines(HistoryQuery query) {
+    public synchronized CompletableFuture<CallResult<List<HistoryLine>>> lines(HistoryQuery query) {
         return CompletableFuture.completedFuture(
-                Answer.of(
+                CallResult.of(
                         lines.reversed().stream()
                                 .filter(line -> fits(line, query))
                                 .limit(query.limit())

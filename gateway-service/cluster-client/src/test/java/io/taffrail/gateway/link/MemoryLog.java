@@ -25,22 +25,23 @@ final class MemoryLog {
 
     /**
      * The result of a write.
+     *
      * @param woken the fetches that were waiting for it
      */
-    record Written(Answer<Produced> answer, List<Runnable> woken) {}
+    record Written(CallResult<Produced> response, List<Runnable> woken) {}
 
     synchronized Written write(ByteBuffer batch) {
         ByteBuffer stored = ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
         var header = new BatchHeader().wrap(stored, 0);
         if (!header.isCrcValid()) {
-            return new Written(Answer.refused(ErrorCode.CORRUPT_MESSAGE, "bad crc"), List.of());
+            return new Written(CallResult.failure(ErrorCode.CORRUPT_MESSAGE, "bad crc"), List.of());
         }
         Long duplicateOf = duplicateOf(header);
         if (duplicateOf != null) {
-            return new Written(Answer.of(new Produced(duplicateOf, -1)), List.of());
+            return new Written(CallResult.of(new Produced(duplicateOf, -1)), List.of());
         }
         long base = endOffset;
-        return new Written(Answer.of(new Produced(base, -1)), append(stored));
+        return new Written(CallResult.of(new Produced(base, -1)), append(stored));
     }
 
     /** Returns the fetches that were waiting for the batch. */
@@ -59,11 +60,11 @@ final class MemoryLog {
         if (condition.isRepeated() && duplicateOf(new BatchHeader().wrap(batch, 0)) != null) {
             return null;
         }
-        if (condition.isOfWholeLog()) {
+        if (condition.isOnWholeLog()) {
             return switch (Long.compare(endOffset, condition.searchedTo())) {
                 case 0 -> null;
                 case 1 -> new AppendOutcome.Changed(endOffset);
-                default -> new AppendOutcome.LookAgain();
+                default -> new AppendOutcome.ReadAgain();
             };
         }
         long newest = CompactedBatch.newestOf(batches, condition.key(), condition.searchedTo());
@@ -97,13 +98,14 @@ final class MemoryLog {
 
     /**
      * Reads from an offset.
+     *
      * @param waiter called when there are new records; null to return an empty result instead
      * @return null if the waiter will be called
      */
-    synchronized Answer<Fetched> read(
+    synchronized CallResult<Fetched> read(
             long offset, int maxBytes, Isolation isolation, Runnable waiter) {
         if (offset < startOffset || offset > endOffset) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
                     "offset " + offset + " is not in " + startOffset + ".." + endOffset);
         }
@@ -111,7 +113,7 @@ final class MemoryLog {
             waiters.add(waiter);
             return null;
         }
-        return Answer.of(read(offset, maxBytes, isolation));
+        return CallResult.of(read(offset, maxBytes, isolation));
     }
 
     private Fetched read(long offset, int maxBytes, Isolation isolation) {

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeUnregistered;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
@@ -30,25 +30,25 @@ public final class MemoryOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Outcome>>> reassign(
+    public CompletableFuture<CallResult<List<Outcome>>> reassign(
             List<Move> moves, boolean mayResize, boolean validateOnly) {
         List<Outcome> outcomes = new ArrayList<>();
         moves.forEach(
                 move -> outcomes.add(new Outcome(move.partition(), reassign(move, validateOnly))));
-        return CompletableFuture.completedFuture(Answer.of(outcomes));
+        return CompletableFuture.completedFuture(CallResult.of(outcomes));
     }
 
-    private @Nullable Rejected reassign(Move move, boolean validateOnly) {
+    private @Nullable Rejection reassign(Move move, boolean validateOnly) {
         TopicImage topic = cluster.image().topic(move.partition().topic());
         if (topic == null) {
-            return new Rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no such topic");
+            return new Rejection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no such topic");
         }
         PartitionImage now = topic.partition(move.partition().partition());
         List<Integer> had = new ArrayList<>(now.replicas());
         had.removeAll(now.addingReplicas());
         List<Integer> target = move.replicas();
         if (target == null && !now.isReassigning()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
                     "partition " + move.partition() + " is not being reassigned");
         }
@@ -71,7 +71,7 @@ public final class MemoryOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Outcome>>> electLeaders(
+    public CompletableFuture<CallResult<List<Outcome>>> electLeaders(
             boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly) {
         List<Outcome> outcomes = new ArrayList<>();
         for (TopicPartition name : partitions == null ? List.<TopicPartition>of() : partitions) {
@@ -82,7 +82,7 @@ public final class MemoryOperations implements ClusterOperations {
                 outcomes.add(
                         new Outcome(
                                 name,
-                                new Rejected(ErrorCode.ELECTION_NOT_NEEDED, "it leads already")));
+                                new Rejection(ErrorCode.ELECTION_NOT_NEEDED, "it leads already")));
             } else if (validateOnly) {
                 outcomes.add(new Outcome(name, null));
             } else {
@@ -94,37 +94,37 @@ public final class MemoryOperations implements ClusterOperations {
                 outcomes.add(new Outcome(name, null));
             }
         }
-        return CompletableFuture.completedFuture(Answer.of(outcomes));
+        return CompletableFuture.completedFuture(CallResult.of(outcomes));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> unregister(int nodeId) {
+    public CompletableFuture<CallResult<Done>> unregister(int nodeId) {
         cluster.apply(new NodeUnregistered(nodeId));
-        return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> addVoter(int id, String host, int port) {
+    public CompletableFuture<CallResult<Done>> addVoter(int id, String host, int port) {
         if (voters.stream().noneMatch(voter -> voter.id() == id)) {
             voters.add(new Voter(id, host, port, -1, -1, -1));
-            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+            return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
         }
         return CompletableFuture.completedFuture(
-                Answer.refused(
+                CallResult.failure(
                         ErrorCode.DUPLICATE_VOTER, "controller " + id + " is a voter already"));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> removeVoter(int id) {
+    public CompletableFuture<CallResult<Done>> removeVoter(int id) {
         return CompletableFuture.completedFuture(
                 voters.removeIf(voter -> voter.id() == id)
-                        ? Answer.of(Done.DONE)
-                        : Answer.refused(
+                        ? CallResult.of(Done.DONE)
+                        : CallResult.failure(
                                 ErrorCode.VOTER_NOT_FOUND, "controller " + id + " is not a voter"));
     }
 
     @Override
-    public CompletableFuture<Answer<Quorum>> describeQuorum() {
-        return CompletableFuture.completedFuture(Answer.of(new Quorum(3, 7, 100, voters)));
+    public CompletableFuture<CallResult<Quorum>> describeQuorum() {
+        return CompletableFuture.completedFuture(CallResult.of(new Quorum(3, 7, 100, voters)));
     }
 }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
 
     final ConcurrentHashMap<TopicPartition, MemoryLog> logs = new ConcurrentHashMap<>();
-    private final ArrayDeque<ErrorCode> nextChangeRefusals = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextChangeRejections = new ArrayDeque<>();
 
     public void addTopic(String name, int partitions) {
         addTopic(name, partitions, List.of(1));
@@ -41,16 +41,16 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
     }
 
     /** Rejects the next change of settings. */
-    public synchronized void refuseNextChange(ErrorCode reason) {
-        nextChangeRefusals.add(reason);
+    public synchronized void rejectNextChange(ErrorCode reason) {
+        nextChangeRejections.add(reason);
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Done>> createTopic(
+    public synchronized CompletableFuture<CallResult<Done>> createTopic(
             NewTopic topic, boolean validateOnly) {
         if (decided().topic(topic.name()) != null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.TOPIC_ALREADY_EXISTS,
                             "topic " + topic.name() + " already exists"));
         }
@@ -63,38 +63,38 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
                                     new MetadataEvent.ConfigChanged(
                                             ConfigResource.topic(topic.name()), name, value)));
         }
-        return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
+    public CompletableFuture<CallResult<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
         if (decided().topic(topic.id()) == null) {
             return unknown(topic.name());
         }
         return validateOnly
-                ? CompletableFuture.completedFuture(Answer.of(Done.DONE))
+                ? CompletableFuture.completedFuture(CallResult.of(Done.DONE))
                 : deleteTopic(topic.name());
     }
 
-    public CompletableFuture<Answer<Done>> deleteTopic(String name) {
+    public CompletableFuture<CallResult<Done>> deleteTopic(String name) {
         TopicImage topic = decided().topic(name);
         if (topic == null) {
             return unknown(name);
         }
         apply(new MetadataEvent.TopicDeleted(topic.id(), name));
         logs.keySet().removeIf(key -> key.topic().equals(name));
-        return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> createPartitions(
+    public CompletableFuture<CallResult<Done>> createPartitions(
             String name, int totalCount, boolean validateOnly) {
         TopicImage topic = decided().topic(name);
         if (topic == null) {
             return unknown(name);
         }
         if (validateOnly) {
-            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+            return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
         }
         List<PartitionImage> added = new ArrayList<>();
         for (int i = topic.partitions().size(); i < totalCount; i++) {
@@ -102,31 +102,31 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
             logs.put(new TopicPartition(name, i), new MemoryLog());
         }
         apply(new MetadataEvent.PartitionsAdded(topic.id(), added));
-        return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> alterConfigs(
+    public CompletableFuture<CallResult<Done>> alterConfigs(
             ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
         if (validateOnly) {
-            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+            return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
         }
-        ErrorCode refusal;
+        ErrorCode rejection;
         synchronized (this) {
-            refusal = nextChangeRefusals.poll();
+            rejection = nextChangeRejections.poll();
         }
-        if (refusal != null) {
+        if (rejection != null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(refusal, "refused by the test"));
+                    CallResult.failure(rejection, "refused by the test"));
         }
         changes.forEach(change ->
                 apply(new MetadataEvent.ConfigChanged(resource, change.name(), change.value())));
-        return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
     }
 
-    private static <T> CompletableFuture<Answer<T>> unknown(String topic) {
+    private static <T> CompletableFuture<CallResult<T>> unknown(String topic) {
         return CompletableFuture.completedFuture(
-                Answer.refused(
-                        new Rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no topic " + topic)));
+                CallResult.failure(
+                        new Rejection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no topic " + topic)));
     }
 }

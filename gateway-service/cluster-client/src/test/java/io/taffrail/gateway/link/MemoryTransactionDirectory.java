@@ -51,54 +51,55 @@ public final class MemoryTransactionDirectory implements TransactionDirectory {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Listed>>> list(Wanted wanted) {
+    public CompletableFuture<CallResult<List<Listed>>> list(Filter wanted) {
         Predicate<String> isNamed =
                 id -> wanted.idPattern().isEmpty() || id.matches(wanted.idPattern());
         synchronized (known) {
             return done(
-                    Answer.of(
+                    CallResult.of(
                             known.values().stream()
                                     .filter(each -> may(Operation.DESCRIBE, each.id()))
                                     .filter(each -> isNamed.test(each.id()))
-                                    .filter(each -> isAsked(wanted.states(), each.state()))
+                                    .filter(each -> isRequested(wanted.states(), each.state()))
                                     .filter(each ->
-                                            isAsked(wanted.producerIds(), each.producerId()))
+                                            isRequested(wanted.producerIds(), each.producerId()))
                                     .map(each ->
                                             new Listed(each.id(), each.producerId(), each.state()))
                                     .toList()));
         }
     }
 
-    private static <T> boolean isAsked(List<T> wanted, T value) {
+    private static <T> boolean isRequested(List<T> wanted, T value) {
         return wanted.isEmpty() || wanted.contains(value);
     }
 
     @Override
-    public CompletableFuture<Map<String, Answer<Description>>> describe(Collection<String> ids) {
-        Map<String, Answer<Description>> answers = new HashMap<>();
+    public CompletableFuture<Map<String, CallResult<Description>>> describe(
+            Collection<String> ids) {
+        Map<String, CallResult<Description>> responses = new HashMap<>();
         synchronized (known) {
             for (String id : ids) {
                 Description found = known.get(id);
-                answers.put(
+                responses.put(
                         id,
                         !may(Operation.DESCRIBE, id)
                                 ? denied()
                                 : found == null
-                                        ? Answer.refused(
+                                        ? CallResult.failure(
                                                 ErrorCode.TRANSACTIONAL_ID_NOT_FOUND, "no " + id)
-                                        : Answer.of(found));
+                                        : CallResult.of(found));
             }
         }
-        return done(answers);
+        return done(responses);
     }
 
-    private static <T> Answer<T> denied() {
-        return Answer.refused(
+    private static <T> CallResult<T> denied() {
+        return CallResult.failure(
                 ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "a right is missing");
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> abort(Description transaction) {
+    public CompletableFuture<CallResult<Done>> abort(Description transaction) {
         String id = transaction.id();
         if (!may(Operation.WRITE, id)) {
             return done(denied());
@@ -118,32 +119,32 @@ public final class MemoryTransactionDirectory implements TransactionDirectory {
                             -1,
                             List.of()));
         }
-        return done(Answer.of(Done.DONE));
+        return done(CallResult.of(Done.DONE));
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> openIn(
+    public CompletableFuture<Map<TopicPartition, CallResult<List<Open>>>> openIn(
             Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Answer<List<Open>>> answers = new HashMap<>();
+        Map<TopicPartition, CallResult<List<Open>>> responses = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            answers.put(
+            responses.put(
                     partition,
-                    Answer.of(
+                    CallResult.of(
                             cluster.openTransactions(partition).entrySet().stream()
                                     .map(each ->
                                             new Open(each.getKey(), 0, -1, each.getValue(), 1_000))
                                     .toList()));
         }
-        return done(answers);
+        return done(responses);
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> abort(TopicPartition partition, Open transaction) {
+    public CompletableFuture<CallResult<Done>> abort(TopicPartition partition, Open transaction) {
         cluster.endTransaction(partition, transaction.producerId(), false);
-        return done(Answer.of(Done.DONE));
+        return done(CallResult.of(Done.DONE));
     }
 
-    private static <T> CompletableFuture<T> done(T answer) {
-        return CompletableFuture.completedFuture(answer);
+    private static <T> CompletableFuture<T> done(T response) {
+        return CompletableFuture.completedFuture(response);
     }
 }

@@ -69,7 +69,7 @@ public final class MemoryTransactions implements Transactions {
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<ProducerIdentity>> begin(
+    public synchronized CompletableFuture<CallResult<ProducerIdentity>> begin(
             String transactionalId, int timeoutMs) {
         Producer producer = producers.get(transactionalId);
         if (producer == null) {
@@ -79,7 +79,7 @@ public final class MemoryTransactions implements Transactions {
             finish(producer, false);
             producer.lastEnd = null;
         }
-        return done(Answer.of(producer.identity));
+        return done(CallResult.of(producer.identity));
     }
 
     public synchronized void timeOutAll() {
@@ -96,23 +96,24 @@ public final class MemoryTransactions implements Transactions {
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<Produced>> produce(
+    public synchronized CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         Producer producer = producers.get(transactionalId);
         var header = new BatchHeader().wrap(batch, batch.position());
         var sender = new ProducerIdentity(header.producerId(), header.producerEpoch());
         if (producer == null || !producer.identity.equals(sender) || !header.isTransactional()) {
-            return done(Answer.refused(ErrorCode.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
+            return done(CallResult.failure(ErrorCode.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
         }
         int next = producer.sequences.getOrDefault(partition, 0);
         if (header.baseSequence() > next) {
             return done(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                             header.baseSequence() + " comes after " + next));
         }
-        Answer<Produced> answer = cluster.produce(partition, batch, Acks.ALL, timeoutMs).join();
-        if (answer instanceof Answer.Given<Produced>(Produced at)) {
+        CallResult<Produced> response =
+                cluster.produce(partition, batch, ProduceAcks.ALL, timeoutMs).join();
+        if (response instanceof CallResult.Success<Produced>(Produced at)) {
             producer.sequences.merge(partition, header.lastSequence() + 1, Math::max);
             List<Long> written =
                     producer.written.computeIfAbsent(partition, _ -> new ArrayList<>());
@@ -121,40 +122,40 @@ public final class MemoryTransactions implements Transactions {
                 hidden.computeIfAbsent(partition, _ -> new HashSet<>()).add(at.baseOffset());
             }
         }
-        return done(answer);
+        return done(response);
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    public synchronized CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity sender,
             String group,
             Map<TopicPartition, Long> nextOffsets) {
         Producer producer = producers.get(transactionalId);
         if (producer == null || !producer.identity.equals(sender)) {
-            return done(Answer.refused(ErrorCode.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
+            return done(CallResult.failure(ErrorCode.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
         }
         producer.offsets.computeIfAbsent(group, _ -> new HashMap<>()).putAll(nextOffsets);
-        return done(Answer.of(GroupCalls.Committed.DONE));
+        return done(CallResult.of(GroupCalls.Committed.DONE));
     }
 
     @Override
-    public synchronized CompletableFuture<Answer<ProducerIdentity>> end(
+    public synchronized CompletableFuture<CallResult<ProducerIdentity>> end(
             String transactionalId, ProducerIdentity sender, boolean isCommitted) {
         Producer producer = producers.get(transactionalId);
         if (producer == null) {
-            return done(Answer.refused(ErrorCode.INVALID_PRODUCER_ID_MAPPING, "not known"));
+            return done(CallResult.failure(ErrorCode.INVALID_PRODUCER_ID_MAPPING, "not known"));
         }
         boolean isRepeated =
                 producer.identity.epoch() == sender.epoch() + 1
                         && Boolean.valueOf(isCommitted).equals(producer.lastEnd);
         if (!isRepeated && !producer.identity.equals(sender)) {
-            return done(Answer.refused(ErrorCode.PRODUCER_FENCED, "fenced: " + sender));
+            return done(CallResult.failure(ErrorCode.PRODUCER_FENCED, "fenced: " + sender));
         }
         if (!isRepeated) {
             finish(producer, isCommitted);
         }
-        return done(Answer.of(producer.identity));
+        return done(CallResult.of(producer.identity));
     }
 
     private void finish(Producer producer, boolean isCommitted) {
@@ -162,7 +163,8 @@ public final class MemoryTransactions implements Transactions {
             if (isCommitted) {
                 hidden.get(partition).removeAll(batches);
             }
-            cluster.produce(partition, marker(producer.identity, isCommitted), Acks.ALL, 0).join();
+            cluster.produce(partition, marker(producer.identity, isCommitted), ProduceAcks.ALL, 0)
+                    .join();
         });
         if (isCommitted) {
             producer.offsets.forEach(
@@ -221,14 +223,14 @@ public final class MemoryTransactions implements Transactions {
         return bytes == null ? null : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
-    private static <T> T value(Answer<T> answer) {
-        return switch (answer) {
-            case Answer.Given<T>(T value) -> value;
-            case Answer.Refused<T>(var why) -> throw new AssertionError(why);
+    private static <T> T value(CallResult<T> response) {
+        return switch (response) {
+            case CallResult.Success<T>(T value) -> value;
+            case CallResult.Failure<T>(var why) -> throw new AssertionError(why);
         };
     }
 
-    private static <T> CompletableFuture<Answer<T>> done(Answer<T> answer) {
-        return CompletableFuture.completedFuture(answer);
+    private static <T> CompletableFuture<CallResult<T>> done(CallResult<T> response) {
+        return CompletableFuture.completedFuture(response);
     }
 }

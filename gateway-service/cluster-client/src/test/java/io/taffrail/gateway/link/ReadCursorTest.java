@@ -17,20 +17,20 @@ class ReadCursorTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
-    private final List<Answer<Fetched>> responses = new ArrayList<>();
+    private final List<CallResult<Fetched>> responses = new ArrayList<>();
 
     /** Repeats its last response. */
     private final PartitionReader reader =
             new PartitionReader() {
                 @Override
-                public CompletableFuture<Answer<Fetched>> fetch(
+                public CompletableFuture<CallResult<Fetched>> fetch(
                         TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
                     return CompletableFuture.completedFuture(
                             responses.size() > 1 ? responses.removeFirst() : responses.getFirst());
                 }
 
                 @Override
-                public CompletableFuture<Answer<Long>> offset(
+                public CompletableFuture<CallResult<Long>> offset(
                         TopicPartition partition, long timestampMs) {
                     throw new UnsupportedOperationException();
                 }
@@ -41,11 +41,11 @@ class ReadCursorTest {
                 }
             };
 
-    private static Answer<Fetched> empty(long highWatermark) {
-        return Answer.of(new Fetched(ByteBuffer.allocate(0), highWatermark, 0));
+    private static CallResult<Fetched> empty(long highWatermark) {
+        return CallResult.of(new Fetched(ByteBuffer.allocate(0), highWatermark, 0));
     }
 
-    private ReadCursor at(long offset, Answer<Fetched> response) {
+    private ReadCursor at(long offset, CallResult<Fetched> response) {
         responses.clear();
         responses.add(response);
         return new ReadCursor(reader, PARTITION, offset);
@@ -53,29 +53,29 @@ class ReadCursorTest {
 
     @Test
     void aRecordIsNotMissingWhileItsLeaderMayHaveBeenReplaced() {
-        var asked = new ArrayList<String>();
+        var requested = new ArrayList<String>();
         var replaced =
                 new PartitionReader() {
                     @Override
-                    public CompletableFuture<Answer<Fetched>> fetch(
+                    public CompletableFuture<CallResult<Fetched>> fetch(
                             TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
                         return CompletableFuture.completedFuture(
-                                Answer.refused(
-                                        asked.isEmpty()
+                                CallResult.failure(
+                                        requested.isEmpty()
                                                 ? ErrorCode.OFFSET_OUT_OF_RANGE
                                                 : ErrorCode.LEADER_NOT_AVAILABLE,
                                         "moved"));
                     }
 
                     @Override
-                    public CompletableFuture<Answer<Long>> offset(
+                    public CompletableFuture<CallResult<Long>> offset(
                             TopicPartition partition, long timestampMs) {
                         throw new UnsupportedOperationException();
                     }
 
                     @Override
                     public CompletableFuture<Boolean> refreshLeaders() {
-                        return CompletableFuture.completedFuture(asked.add("controller"));
+                        return CompletableFuture.completedFuture(requested.add("controller"));
                     }
                 };
 
@@ -97,7 +97,7 @@ class ReadCursorTest {
     void anIncompleteBatchMovesNothing() {
         var writer = new BatchWriter(Compression.NONE, 1_000);
         writer.append(1, null, new byte[100], List.of());
-        ReadCursor cursor = at(0, Answer.of(new Fetched(writer.build().slice(0, 80), 1, 0)));
+        ReadCursor cursor = at(0, CallResult.of(new Fetched(writer.build().slice(0, 80), 1, 0)));
 
         assertThat(cursor.next(1)).isInstanceOf(Read.NotAvailable.class);
         assertThat(cursor.position()).isZero();
@@ -105,12 +105,12 @@ class ReadCursorTest {
 
     @Test
     void aReadOutlastsAnElectionButNotADeletion() {
-        ReadCursor cursor = at(3, Answer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, ""));
+        ReadCursor cursor = at(3, CallResult.failure(ErrorCode.NOT_LEADER_OR_FOLLOWER, ""));
         responses.addAll(
                 List.of(
                         empty(-1),
                         empty(3),
-                        Answer.refused(ErrorCode.UNKNOWN_TOPIC_ID, ""),
+                        CallResult.failure(ErrorCode.UNKNOWN_TOPIC_ID, ""),
                         empty(3)));
 
         assertThat(cursor.next(1)).isInstanceOf(Read.CaughtUp.class);

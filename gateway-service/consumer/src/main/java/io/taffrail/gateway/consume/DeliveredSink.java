@@ -6,7 +6,7 @@ import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,7 +75,7 @@ final class DeliveredSink implements RecordSink {
     }
 
     /** The subscription continues at that offset. */
-    void sought(TopicPartition partition, long offset) {
+    void onSeek(TopicPartition partition, long offset) {
         Reading reading = readings.get(partition);
         if (reading != null) {
             partitions.seek(reading.lease, offset);
@@ -150,7 +150,7 @@ final class DeliveredSink implements RecordSink {
     @Override
     public void reset(TopicPartition partition, long fromOffset, long toOffset) throws IOException {
         sink.reset(partition, fromOffset, toOffset);
-        sought(partition, toOffset);
+        onSeek(partition, toOffset);
     }
 
     @Override
@@ -164,8 +164,8 @@ final class DeliveredSink implements RecordSink {
     }
 
     @Override
-    public void refused(Rejected rejected) throws IOException {
-        sink.refused(rejected);
+    public void rejected(Rejection rejected) throws IOException {
+        sink.rejected(rejected);
     }
 
     @Override
@@ -179,7 +179,7 @@ final class DeliveredSink implements RecordSink {
     }
 
     @Override
-    public boolean hasSignsOfLife() {
-        return sink.hasSignsOfLife();
+    public boolean sendsHeartbeats() {
+        return sink.sendsHeartbeats();
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Positions;
@@ -107,7 +107,7 @@ public final class FirstOffsets {
             if (attempt > 0) {
                 sleeper.sleep(BACKOFF.delayMs(attempt));
             }
-            CompletableFuture<Void> stored = positions().ask(from, open).thenAccept(this::store);
+            CompletableFuture<Void> stored = positions().query(from, open).thenAccept(this::store);
             sleeper.await(stored, RESPONSE_MS);
             if (!stored.isDone()) {
                 return;
@@ -116,7 +116,7 @@ public final class FirstOffsets {
         }
     }
 
-    private void store(Map<TopicPartition, Answer<Long>> responses) {
+    private void store(Map<TopicPartition, CallResult<Long>> responses) {
         responses.forEach((partition, response) ->
                 response.accept(offset -> offsets.put(partition, offset), _ -> {}));
     }

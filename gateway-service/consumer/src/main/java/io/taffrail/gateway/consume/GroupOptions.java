@@ -6,10 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A subscriber's group options.
- * @param acknowledgesItself whether offsets are committed when the subscriber acknowledges them,
- * rather than when it has read the records
+ *
+ * @param isManualAck whether offsets are committed when the subscriber acknowledges them, rather
+ *     than when it has read the records
  */
-public record GroupOptions(String group, boolean acknowledgesItself) {
+public record GroupOptions(String group, boolean isManualAck) {
 
     /**
      * The default start position of a member: the committed offset, or the log end if there is
@@ -19,6 +20,7 @@ public record GroupOptions(String group, boolean acknowledgesItself) {
 
     /**
      * Validates the start position for a member without a committed offset.
+     *
      * @throws IllegalArgumentException if a group cannot start there
      */
     public static StartPosition checked(StartPosition from) {
@@ -32,6 +34,7 @@ public record GroupOptions(String group, boolean acknowledgesItself) {
 
     /**
      * Parses a subscriber's group options.
+     *
      * @param group empty for none
      * @param ack {@code auto}, {@code manual}, or empty for auto
      * @param partitions the partitions that it requested

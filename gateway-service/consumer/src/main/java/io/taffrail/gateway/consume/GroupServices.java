@@ -1,6 +1,6 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.RecordSink;
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The services that group members use.
+ *
  * @param loop runs the tasks of all members
  * @param ids generates random ids
  */
@@ -30,12 +31,12 @@ public record GroupServices(
      *
      * @param group null for a subscription without a group
      */
-    public Answer<ReaderStart> resolve(
+    public CallResult<ReaderStart> resolve(
             SubscribeOptions options, @Nullable GroupOptions group, Credit credit) {
         if (group == null) {
             return subscriptions.open(options, credit).map(ReaderStart.Alone::new);
         }
-        return Answer.of(resolveMember(options, group, credit));
+        return CallResult.of(resolveMember(options, group, credit));
     }
 
     public ReaderStart.Member resolveMember(
@@ -53,7 +54,7 @@ public record GroupServices(
             SubscribeOptions options,
             ReaderStart.Member start,
             RecordSink sink,
-            GroupSubscription.Notices notices) {
+            GroupSubscription.AssignmentListener notices) {
         return new GroupSubscription(this, options, start, sink, notices);
     }
 

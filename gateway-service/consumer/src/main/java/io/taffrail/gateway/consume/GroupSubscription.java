@@ -2,7 +2,7 @@ package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.MemberCommits.Request;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.PartitionReader;
@@ -14,8 +14,8 @@ import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.gateway.stream.SubscriptionRunner;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class GroupSubscription {
     private final GroupServices services;
     private final SubscribeOptions options;
     private final GroupOptions membership;
-    private final Notices notices;
+    private final AssignmentListener assignmentListener;
     private final MemberPartitions partitions = new MemberPartitions(true);
     private final Subscription subscription;
     private final Member member;
@@ -62,7 +62,7 @@ public final class GroupSubscription {
      * Notifies the subscriber of its assignment. Called on the stream's thread, between two chunks:
      * a partition's records come after its assignment, and none come after its revocation.
      */
-    public interface Notices {
+    public interface AssignmentListener {
         /**
          * @param position the position in all currently assigned partitions
          */
@@ -76,14 +76,14 @@ public final class GroupSubscription {
             SubscribeOptions options,
             ReaderStart.Member start,
             RecordSink sink,
-            Notices notices) {
+            AssignmentListener assignmentListener) {
         this.services = services;
         this.options = options;
         this.membership = start.group();
-        this.notices = notices;
+        this.assignmentListener = assignmentListener;
         this.receiver = sink;
         MetadataImage image = services.subscriptions().image();
-        boolean isAutomatic = !membership.acknowledgesItself();
+        boolean isAutomatic = !membership.isManualAck();
         this.subscription = Subscription.assigned(start.credit(), options.recordsMax()).in(image);
         this.sink =
                 new DeliveredSink(
@@ -124,13 +124,14 @@ public final class GroupSubscription {
 
     /**
      * Runs until it is stopped or cannot continue, then commits and leaves the group.
+     *
      * @return completes when it has left; fails with an {@link IOException} if the receiver has
-     * disconnected
+     *     disconnected
      */
     public CompletableFuture<Void> start() {
         CompletableFuture<Void> left = services.streams().opened(this::stop);
         member.start();
-        member.commitRegularly();
+        member.commitPeriodically();
         CompletableFuture<Void> sending = runner.start();
         sending.handle((_, failure) ->
                         failure == null
@@ -144,12 +145,12 @@ public final class GroupSubscription {
 
     /** A subscriber that has reached its limit may still acknowledge, until it is stopped. */
     private CompletableFuture<?> lastAcknowledgements() {
-        if (membership.acknowledgesItself() && !subscription.isComplete()) {
+        if (membership.isManualAck() && !subscription.isComplete()) {
             return CompletableFuture.completedFuture(null);
         }
         var over = new CompletableFuture<Void>();
         member.drain().thenRun(() -> over.complete(null));
-        if (membership.acknowledgesItself()) {
+        if (membership.isManualAck()) {
             stopped.thenRun(() -> over.complete(null));
         } else {
             CompletableFuture<Void> ended =
@@ -175,7 +176,7 @@ public final class GroupSubscription {
 
     private CompletableFuture<?> flushLater() {
         var flushed = new CompletableFuture<Void>();
-        runner.tell(_ -> {
+        runner.submit(_ -> {
             try {
                 sink.flush();
                 flushed.complete(null);
@@ -196,8 +197,8 @@ public final class GroupSubscription {
 
     /** Moves automatic commits back until the client has confirmed their records. Any thread. */
     public void requireConfirmation() {
-        if (!membership.acknowledgesItself()) {
-            List<Mark> withdrawn = partitions.withdrawAcknowledgements();
+        if (!membership.isManualAck()) {
+            List<Mark> withdrawn = partitions.undoAcknowledgements();
             receiver.whenRead(() -> onRead(withdrawn));
         }
     }
@@ -213,24 +214,25 @@ public final class GroupSubscription {
      * Commits everything up to and including these offsets. An error for one partition does not
      * affect the others.
      */
-    public CompletableFuture<Answer<Committed>> acknowledge(Map<TopicPartition, Long> lastOffsets) {
+    public CompletableFuture<CallResult<Committed>> acknowledge(
+            Map<TopicPartition, Long> lastOffsets) {
         List<Mark> marks = new ArrayList<>();
-        List<CompletableFuture<Answer<Committed>>> results = new ArrayList<>();
+        List<CompletableFuture<CallResult<Committed>>> results = new ArrayList<>();
         lastOffsets.forEach((partition, last) -> {
             Mark now = partitions.position(partition);
-            Rejected objection =
+            Rejection rejection =
                     now == null
                             ? Member.notAssigned(partition)
-                            : partitions.objectionAfterFailure(now.at(last + 1));
-            if (objection != null) {
-                results.add(CompletableFuture.completedFuture(Answer.refused(objection)));
+                            : partitions.rejectionAfterFailure(now.at(last + 1));
+            if (rejection != null) {
+                results.add(CompletableFuture.completedFuture(CallResult.failure(rejection)));
             } else if (last < Objects.requireNonNull(now).offset()) {
                 marks.add(now.at(last + 1));
             } else {
                 results.add(ifWritten(partition, last, () -> commit(List.of(now.at(last + 1)))));
             }
         });
-        CompletableFuture<Answer<Committed>> all = commit(marks);
+        CompletableFuture<CallResult<Committed>> all = commit(marks);
         for (var result : results) {
             all = all.thenCombine(result, (first, second) -> first.flatMap(_ -> second));
         }
@@ -241,8 +243,8 @@ public final class GroupSubscription {
      * The subscriber may have received the record on an earlier connection, so the only check is
      * that it exists.
      */
-    private <T> CompletableFuture<Answer<T>> ifWritten(
-            TopicPartition partition, long last, Supplier<CompletableFuture<Answer<T>>> next) {
+    private <T> CompletableFuture<CallResult<T>> ifWritten(
+            TopicPartition partition, long last, Supplier<CompletableFuture<CallResult<T>>> next) {
         return services.subscriptions()
                 .fetches()
                 .reader(options.isolation())
@@ -252,7 +254,7 @@ public final class GroupSubscription {
                                 last < end
                                         ? next.get()
                                         : CompletableFuture.completedFuture(
-                                                Answer.refused(
+                                                CallResult.failure(
                                                         ErrorCode.OFFSET_OUT_OF_RANGE,
                                                         "offset "
                                                                 + last
@@ -263,7 +265,7 @@ public final class GroupSubscription {
                                                                 + "): specify the offset of the last processed record"))));
     }
 
-    private CompletableFuture<Answer<Committed>> commit(List<Mark> marks) {
+    private CompletableFuture<CallResult<Committed>> commit(List<Mark> marks) {
         partitions.acknowledge(marks);
         return member.commit(new Request.Acknowledged(marks));
     }
@@ -272,10 +274,10 @@ public final class GroupSubscription {
      * Runs a transaction that commits offsets of this group, after the member's earlier commits and
      * only while it owns the partitions.
      */
-    public <T> CompletableFuture<Answer<T>> transact(
+    public <T> CompletableFuture<CallResult<T>> transact(
             Map<TopicPartition, Long> nextOffsets,
-            Function<Committer, CompletableFuture<Answer<T>>> transaction) {
-        Function<Committer, CompletableFuture<Answer<T>>> checked = transaction;
+            Function<Committer, CompletableFuture<CallResult<T>>> transaction) {
+        Function<Committer, CompletableFuture<CallResult<T>>> checked = transaction;
         for (var next : nextOffsets.entrySet()) {
             Mark now = partitions.position(next.getKey());
             if (now != null && next.getValue() > now.offset()) {
@@ -287,14 +289,14 @@ public final class GroupSubscription {
         return run(nextOffsets, checked);
     }
 
-    private <T> CompletableFuture<Answer<T>> run(
+    private <T> CompletableFuture<CallResult<T>> run(
             Map<TopicPartition, Long> nextOffsets,
-            Function<Committer, CompletableFuture<Answer<T>>> transaction) {
-        var result = new CompletableFuture<Answer<T>>();
+            Function<Committer, CompletableFuture<CallResult<T>>> transaction) {
+        var result = new CompletableFuture<CallResult<T>>();
         return member.commit(
                         new Request.Transaction(
                                 nextOffsets,
-                                membership.acknowledgesItself(),
+                                membership.isManualAck(),
                                 committer ->
                                         transaction
                                                 .apply(committer)
@@ -319,9 +321,9 @@ public final class GroupSubscription {
 
     /** Seeks to these offsets, which may also move the committed offsets back. */
     public void seek(Map<TopicPartition, Long> offsets) {
-        runner.tell(_ -> {
+        runner.submit(_ -> {
             subscription.seek(offsets);
-            offsets.forEach(sink::sought);
+            offsets.forEach(sink::onSeek);
         });
     }
 
@@ -331,28 +333,28 @@ public final class GroupSubscription {
     }
 
     /** Passes the member's events to the stream's thread, in order. */
-    private final class Streaming implements Transport {
+    private final class Streaming implements MemberTransport {
         /**
          * The client may still acknowledge records of a deleted topic, which look like the new
          * one's.
          */
         @Override
         public boolean accepts(TopicPartition partition, UUID topicId) {
-            Rejected objection = null;
+            Rejection rejection = null;
             if (partitions.replacesDeleted(partition, topicId)) {
-                objection =
-                        new Rejected(
+                rejection =
+                        new Rejection(
                                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic " + partition.topic() + " was deleted");
             } else if (options.onReset() == OnReset.CLOSE
                     && options.from() instanceof StartPosition.At at) {
-                objection =
-                        at.token().objection(partition.topic(), services.subscriptions().image());
+                rejection =
+                        at.token().rejection(partition.topic(), services.subscriptions().image());
             }
-            if (objection != null) {
-                failed(objection);
+            if (rejection != null) {
+                failed(rejection);
             }
-            return objection == null;
+            return rejection == null;
         }
 
         @Override
@@ -365,14 +367,14 @@ public final class GroupSubscription {
                                 CURSOR_MS,
                                 () -> {
                                     member.preferCommitted();
-                                    runner.tell(
+                                    runner.submit(
                                             _ -> subscription.inherit(new ResumeToken(Map.of())));
                                 });
             }
-            runner.tell(_ -> {
+            runner.submit(_ -> {
                 starts.forEach(sink::add);
                 starts.forEach(this::reportStaleCursor);
-                notices.assigned(
+                assignmentListener.assigned(
                         partitions(starts.stream().map(Mark::lease)), subscription.resumeToken());
             });
         }
@@ -400,7 +402,7 @@ public final class GroupSubscription {
             if (runner.isComplete()) {
                 read.complete(null);
             }
-            runner.tell(_ -> {
+            runner.submit(_ -> {
                 try {
                     sink.flush();
                 } catch (IOException gone) {
@@ -409,7 +411,7 @@ public final class GroupSubscription {
                 leases.forEach(sink::remove);
                 // Before the notice, because a client may stop reading when it gets one.
                 receiver.whenRead(() -> read.complete(null));
-                notices.revoked(partitions(leases.stream()));
+                assignmentListener.revoked(partitions(leases.stream()));
 
                 member.changed();
             });
@@ -422,7 +424,7 @@ public final class GroupSubscription {
         }
 
         @Override
-        public void failed(Rejected why) {
+        public void failed(Rejection why) {
             runner.fail(why);
         }
     }

@@ -3,13 +3,13 @@ package io.taffrail.gateway.consume;
 import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.Lease.Phase;
 import io.taffrail.gateway.consume.StartOffsets.Start;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +49,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     private final MemberPartitions partitions;
     private final StartOffsets starts;
     private final MemberCommits commits;
-    private final Transport transport;
+    private final MemberTransport transport;
     private final @Nullable GroupMember membership;
 
     // Owned by the loop.
@@ -82,7 +82,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
             List<String> topics,
             MemberPartitions partitions,
             StartOffsets.Policy policy,
-            Transport transport) {
+            MemberTransport transport) {
         this.services = services;
         this.group = group;
         this.topics = topics;
@@ -133,21 +133,21 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                     revocation.isGraceOver = true;
                     revocation.released.thenRun(() -> released.complete(null));
                     services.loop().schedule(LEAVE_MS, () -> release(revocation));
-                    withdraw(leases);
+                    notifyRevoked(leases);
                     advance();
                 });
         return released;
     }
 
     /** Also commits acknowledged offsets periodically, without a request. */
-    void commitRegularly() {
+    void commitPeriodically() {
         services.loop()
                 .schedule(
                         COMMIT_MS,
                         () -> {
                             if (!isLeaving) {
                                 commits.request();
-                                commitRegularly();
+                                commitPeriodically();
                             }
                         });
     }
@@ -178,8 +178,8 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                 });
     }
 
-    CompletableFuture<Answer<Committed>> commit(MemberCommits.Request request) {
-        var result = new CompletableFuture<Answer<Committed>>();
+    CompletableFuture<CallResult<Committed>> commit(MemberCommits.Request request) {
+        var result = new CompletableFuture<CallResult<Committed>>();
         services.loop()
                 .execute(() -> {
                     commits.request(request, result);
@@ -189,7 +189,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     }
 
     @Override
-    public @Nullable Rejected objection(Collection<TopicPartition> wanted) {
+    public @Nullable Rejection rejection(Collection<TopicPartition> wanted) {
         for (TopicPartition partition : wanted) {
             if (topics.contains(partition.topic()) && partitions.find(partition) == null) {
                 return notAssigned(partition);
@@ -198,8 +198,8 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
         return null;
     }
 
-    static Rejected notAssigned(TopicPartition partition) {
-        return new Rejected(
+    static Rejection notAssigned(TopicPartition partition) {
+        return new Rejection(
                 ErrorCode.ILLEGAL_GENERATION,
                 partition
                         + " is not currently assigned to this member, so its offset was not committed; its next owner"
@@ -207,7 +207,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     }
 
     @Override
-    public void onCommitEnded(@Nullable Rejected failure) {
+    public void onCommitEnded(@Nullable Rejection failure) {
         List<Lease> starting = partitions.where(lease -> lease.phase == Phase.STARTING);
         if (failure != null && !starting.isEmpty() && !isLeaving) {
             starting.forEach(partitions::release);
@@ -302,7 +302,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
         // partitions.
         return lookup.thenCompose(_ -> {
             Revocation revocation = revoke(leases);
-            withdraw(leases)
+            notifyRevoked(leases)
                     .thenRun(() -> services.loop().execute(() -> endGrace(revocation, GRACE_MS)));
             endGrace(revocation, NOTICE_MS + GRACE_MS);
             advance();
@@ -331,12 +331,12 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     public void onLost(Set<TopicPartition> lost) {
         List<Lease> leases = partitions.where(lease -> lost.contains(lease.partition));
         leases.forEach(partitions::release);
-        withdraw(leases);
+        notifyRevoked(leases);
         advance();
     }
 
     /** The transport is notified only of leases that were announced to it. */
-    private CompletableFuture<?> withdraw(List<Lease> leases) {
+    private CompletableFuture<?> notifyRevoked(List<Lease> leases) {
         List<Lease> known = new ArrayList<>();
         for (Lease lease : leases) {
             withoutStart.remove(lease);
@@ -355,7 +355,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     }
 
     @Override
-    public void onFailed(Rejected why) {
+    public void onFailed(Rejection why) {
         started.complete(null);
         transport.failed(why);
     }
@@ -428,7 +428,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                         services.loop()
                                 .execute(() -> {
                                     List<Start> found = response.fold(all -> all, _ -> List.of());
-                                    take(found);
+                                    applyStarts(found);
                                     isLocating = found.size() < leases.size();
                                     if (isLocating) {
                                         services.loop()
@@ -444,7 +444,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                                 }));
     }
 
-    private void take(List<Start> found) {
+    private void applyStarts(List<Start> found) {
         boolean isMissing = false;
         for (Start start : found) {
             Lease lease = start.lease();

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.consume.Lease.Mark;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +38,7 @@ final class MemberCommits {
     private final Owner owner;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
-    private boolean isWanted;
+    private boolean isRequested;
     private boolean isBusy;
     private boolean isClosed;
 
@@ -46,12 +46,12 @@ final class MemberCommits {
         Committer committer();
 
         /** Why the consumer may not commit offsets of these partitions, or null. */
-        @Nullable Rejected objection(Collection<TopicPartition> partitions);
+        @Nullable Rejection rejection(Collection<TopicPartition> partitions);
 
         /**
          * @param failure an error that is not retried, or null
          */
-        void onCommitEnded(@Nullable Rejected failure);
+        void onCommitEnded(@Nullable Rejection failure);
     }
 
     sealed interface Request {
@@ -59,7 +59,7 @@ final class MemberCommits {
         record Acknowledged(List<Mark> marks) implements Request {}
 
         /** Commits offsets that the client specifies. */
-        record Chosen(Map<TopicPartition, Long> offsets, Map<TopicPartition, String> notes)
+        record Chosen(Map<TopicPartition, Long> offsets, Map<TopicPartition, String> offsetMetadata)
                 implements Request {}
 
         /**
@@ -70,12 +70,12 @@ final class MemberCommits {
         record Transaction(
                 Map<TopicPartition, Long> offsets,
                 boolean mustAdvance,
-                Function<Committer, CompletableFuture<Answer<Committed>>> run)
+                Function<Committer, CompletableFuture<CallResult<Committed>>> run)
                 implements Request {}
     }
 
     private record Waiting(
-            Request request, long sinceNs, CompletableFuture<Answer<Committed>> result) {
+            Request request, long sinceNs, CompletableFuture<CallResult<Committed>> result) {
         boolean isAcknowledgement() {
             return request instanceof Request.Acknowledged;
         }
@@ -89,11 +89,11 @@ final class MemberCommits {
 
     /** Commits the acknowledged offsets, and retries transient errors. */
     void request() {
-        isWanted = true;
+        isRequested = true;
         next();
     }
 
-    void request(Request request, CompletableFuture<Answer<Committed>> result) {
+    void request(Request request, CompletableFuture<CallResult<Committed>> result) {
         waiting.add(new Waiting(request, services.clock().nanoTime(), result));
         next();
     }
@@ -109,7 +109,7 @@ final class MemberCommits {
     }
 
     private void next() {
-        while (!isBusy && (isWanted || !waiting.isEmpty())) {
+        while (!isBusy && (isRequested || !waiting.isEmpty())) {
             switch (waiting.isEmpty() ? null : waiting.element().request()) {
                 case Request.Chosen chosen -> sendChosen(chosen);
                 case Request.Transaction transaction -> run(transaction);
@@ -119,11 +119,11 @@ final class MemberCommits {
     }
 
     private void sendAcknowledged() {
-        isWanted = false;
+        isRequested = false;
         int count = (int) waiting.stream().takeWhile(Waiting::isAcknowledgement).count();
         List<Mark> marks = partitions.uncommitted();
         if (marks.isEmpty()) {
-            respond(count, Answer.of(Committed.DONE));
+            respond(count, CallResult.of(Committed.DONE));
             return;
         }
         Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -138,11 +138,11 @@ final class MemberCommits {
 
     private void sendChosen(Request.Chosen chosen) {
         List<Mark> held = held(chosen.offsets());
-        Rejected objection = owner.objection(chosen.offsets().keySet());
+        Rejection rejection = owner.rejection(chosen.offsets().keySet());
         for (Mark mark : held) {
             if (partitions.isOfDeleted(mark)) {
-                objection =
-                        new Rejected(
+                rejection =
+                        new Rejection(
                                 ErrorCode.ILLEGAL_GENERATION,
                                 "the topic of "
                                         + mark.lease().partition
@@ -151,14 +151,14 @@ final class MemberCommits {
                                         + " has not been read from the new one: poll before you commit");
             }
         }
-        if (objection != null) {
-            respond(1, Answer.refused(objection));
+        if (rejection != null) {
+            respond(1, CallResult.failure(rejection));
             return;
         }
         send(
                 held,
                 chosen.offsets(),
-                chosen.notes(),
+                chosen.offsetMetadata(),
                 1,
                 mark -> partitions.committedByClient(mark.lease(), mark.offset()));
     }
@@ -177,7 +177,7 @@ final class MemberCommits {
     private void send(
             List<Mark> held,
             Map<TopicPartition, Long> offsets,
-            Map<TopicPartition, String> notes,
+            Map<TopicPartition, String> offsetMetadata,
             int count,
             Consumer<Mark> onCommitted) {
         Map<String, UUID> topicIds = new HashMap<>();
@@ -186,10 +186,10 @@ final class MemberCommits {
             topicIds.put(mark.lease().partition.topic(), mark.lease().topicId);
         }
         await(
-                services.calls().commit(owner.committer(), offsets, notes, topicIds),
+                services.calls().commit(owner.committer(), offsets, offsetMetadata, topicIds),
                 response -> {
-                    Rejected why =
-                            response instanceof Answer.Refused<Committed>(Rejected failure)
+                    Rejection why =
+                            response instanceof CallResult.Failure<Committed>(Rejection failure)
                                     ? failure
                                     : null;
                     if (why == null) {
@@ -205,14 +205,14 @@ final class MemberCommits {
 
     private void run(Request.Transaction transaction) {
         List<Mark> held = held(transaction.offsets());
-        Rejected objection = owner.objection(transaction.offsets().keySet());
+        Rejection rejection = owner.rejection(transaction.offsets().keySet());
         for (Mark mark : held) {
-            if (objection == null && transaction.mustAdvance()) {
-                objection = partitions.objectionAfterFailure(mark);
+            if (rejection == null && transaction.mustAdvance()) {
+                rejection = partitions.rejectionAfterFailure(mark);
             }
-            if (objection == null && transaction.mustAdvance() && partitions.isProcessed(mark)) {
-                objection =
-                        new Rejected(
+            if (rejection == null && transaction.mustAdvance() && partitions.isProcessed(mark)) {
+                rejection =
+                        new Rejection(
                                 ErrorCode.ILLEGAL_GENERATION,
                                 "offset "
                                         + (mark.offset() - 1)
@@ -221,15 +221,15 @@ final class MemberCommits {
                                         + " is already committed, so the transaction was not run: seek to it to process it again");
             }
         }
-        if (objection != null) {
-            respond(1, Answer.refused(objection));
+        if (rejection != null) {
+            respond(1, CallResult.failure(rejection));
             return;
         }
         held.forEach(mark -> partitions.joinTransaction(mark.lease()));
         await(
                 transaction.run().apply(owner.committer()),
                 response -> {
-                    if (response instanceof Answer.Given<Committed>) {
+                    if (response instanceof CallResult.Success<Committed>) {
                         held.forEach(mark ->
                                 partitions.committedByTransaction(mark.lease(), mark.offset()));
                     } else {
@@ -241,7 +241,8 @@ final class MemberCommits {
     }
 
     private void await(
-            CompletableFuture<Answer<Committed>> request, Consumer<Answer<Committed>> onResponse) {
+            CompletableFuture<CallResult<Committed>> request,
+            Consumer<CallResult<Committed>> onResponse) {
         isBusy = true;
         request.thenAccept(response ->
                 services.loop()
@@ -252,7 +253,7 @@ final class MemberCommits {
                         }));
     }
 
-    private void retry(int count, Answer<Committed> failure) {
+    private void retry(int count, CallResult<Committed> failure) {
         long nowNs = services.clock().nanoTime();
         respond(
                 (int)
@@ -272,14 +273,14 @@ final class MemberCommits {
                         });
     }
 
-    private void respond(int count, Answer<Committed> response) {
+    private void respond(int count, CallResult<Committed> response) {
         for (int i = 0; i < count; i++) {
             Waiting done = waiting.remove();
-            Answer<Committed> result = response;
+            CallResult<Committed> result = response;
             if (done.request() instanceof Request.Acknowledged(List<Mark> marks)) {
                 for (Mark mark : marks) {
                     if (partitions.isLostBefore(mark)) {
-                        result = Answer.refused(Member.notAssigned(mark.lease().partition));
+                        result = CallResult.failure(Member.notAssigned(mark.lease().partition));
                     }
                 }
             }
@@ -291,7 +292,7 @@ final class MemberCommits {
      * The next heartbeat gives a member its new epoch, or revokes the partitions of a deleted
      * topic.
      */
-    private boolean isRetriable(Rejected why) {
+    private boolean isRetriable(Rejection why) {
         return switch (why.reason()) {
             case STALE_MEMBER_EPOCH,
                     FENCED_MEMBER_EPOCH,

@@ -3,8 +3,8 @@ package io.taffrail.gateway.consume;
 import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.Lease.Phase;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -90,6 +90,7 @@ final class MemberPartitions {
 
     /**
      * Sets the position that was looked up, unless the lease already has one.
+     *
      * @param committed the group's offset, or {@link Lease#UNKNOWN} if it has none
      * @param commitsFirst whether reading waits until the position is committed
      */
@@ -179,8 +180,9 @@ final class MemberPartitions {
 
     /**
      * Records that everything before the position was passed to the transport.
+     *
      * @param recordsEnd the offset after the last record, or {@link Lease#UNKNOWN} if there was
-     * none
+     *     none
      */
     synchronized Mark delivered(Lease lease, long recordsEnd, long position) {
         lease.isUsed |= position != lease.position;
@@ -228,14 +230,14 @@ final class MemberPartitions {
     }
 
     /** Undoes the acknowledgements of leases without transactions, and returns their offsets. */
-    synchronized List<Mark> withdrawAcknowledgements() {
-        List<Mark> withdrawn = new ArrayList<>();
+    synchronized List<Mark> undoAcknowledgements() {
+        List<Mark> undone = new ArrayList<>();
         for (Lease lease : where(each -> !each.isTransactional && each.acknowledged > each.start)) {
-            withdrawn.add(lease.mark().at(lease.acknowledged));
+            undone.add(lease.mark().at(lease.acknowledged));
             lease.acknowledged = lease.start;
             lease.target = lease.start;
         }
-        return withdrawn;
+        return undone;
     }
 
     /** The client has processed everything before the offset. */
@@ -337,10 +339,10 @@ final class MemberPartitions {
     /**
      * Returns a rejection if committing the offset would skip a failed transaction, or else null.
      */
-    synchronized @Nullable Rejected objectionAfterFailure(Mark next) {
+    synchronized @Nullable Rejection rejectionAfterFailure(Mark next) {
         Lease lease = next.lease();
         return lease.failed > lease.acknowledged && next.offset() > lease.failed
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.INVALID_TXN_STATE,
                         "the transaction for offset "
                                 + (lease.failed - 1)

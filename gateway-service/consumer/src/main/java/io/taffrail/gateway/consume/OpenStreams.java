@@ -18,6 +18,7 @@ public final class OpenStreams {
     /**
      * Registers a stream. The stream completes the returned future when it has ended and left its
      * group.
+     *
      * @param stop requests the stream to stop
      */
     public CompletableFuture<Void> opened(Runnable stop) {

@@ -6,8 +6,9 @@ import java.util.List;
 
 /**
  * The response to a poll: a JSON array of records. Its memory stays reserved until it is closed.
+ *
  * @param number counts the consumer's polls from 1; a client that lost the response requests it
- * again by this number
+ *     again by this number
  */
 public record PullBatch(long number, List<PullPiece> pieces, Runnable onClose)
         implements AutoCloseable {

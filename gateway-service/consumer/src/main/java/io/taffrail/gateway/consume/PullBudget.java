@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class PullBudget {
 
     private final long bytesMax;
-    private final AtomicLong takenBytes = new AtomicLong();
+    private final AtomicLong reservedBytes = new AtomicLong();
 
     PullBudget(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -14,23 +14,24 @@ final class PullBudget {
 
     /**
      * Reserves memory, if it is available.
+     *
      * @param ownBytes memory that the caller already holds and needs for its response
      */
-    boolean take(long bytes, long ownBytes) {
-        long all = takenBytes.addAndGet(bytes);
+    boolean reserve(long bytes, long ownBytes) {
+        long all = reservedBytes.addAndGet(bytes);
         // A single poll may exceed the limit, or a larger record could never be read.
         if (all > bytesMax && all > bytes + ownBytes) {
-            takenBytes.addAndGet(-bytes);
+            reservedBytes.addAndGet(-bytes);
             return false;
         }
         return true;
     }
 
-    void giveBack(long bytes) {
-        takenBytes.addAndGet(-bytes);
+    void release(long bytes) {
+        reservedBytes.addAndGet(-bytes);
     }
 
-    long takenBytes() {
-        return takenBytes.get();
+    long reservedBytes() {
+        return reservedBytes.get();
     }
 }

@@ -1,17 +1,17 @@
 package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
-import io.taffrail.gateway.consume.PullRefused.Reason;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.consume.PullRejectedException.Reason;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls.Position;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Sleeper;
@@ -53,13 +53,13 @@ public final class PullConsumer {
 
     // Guarded by this.
     private CallerAccess caller;
-    private volatile ReadRight right;
+    private volatile ReadPermission permission;
     private volatile @Nullable PullSource source;
     private boolean isSubscribed;
     private @Nullable TopicPattern pattern;
     private @Nullable MetadataImage matchedIn;
 
-    private boolean isOver;
+    private boolean isClosed;
 
     /**
      * @param owner its creator, who alone may use it
@@ -79,7 +79,7 @@ public final class PullConsumer {
                 new FirstOffsets(
                         services.subscriptions(), options.reset().position(), options.isolation());
         this.caller = owner;
-        this.right = new ReadRight(owner, List.of(), group);
+        this.permission = new ReadPermission(owner, List.of(), group);
         this.polls = new PullPolls(services, name, options, budget, this::source, wake);
     }
 
@@ -97,13 +97,14 @@ public final class PullConsumer {
 
     /**
      * Updates the caller for a new request, because the sender may have reauthenticated.
-     * @throws PullRefused if the sender is not the owner
+     *
+     * @throws PullRejectedException if the sender is not the owner
      */
     synchronized void usedBy(CallerAccess sender) {
         Principal owner = caller.caller().principal();
         if (!owner.equals(sender.caller().principal())) {
-            throw PullRefused.by(
-                    new Rejected(
+            throw PullRejectedException.by(
+                    new Rejection(
                             ErrorCode.GROUP_AUTHORIZATION_FAILED,
                             "consumer "
                                     + name
@@ -112,13 +113,13 @@ public final class PullConsumer {
                                     + " belongs to another user: create your own"));
         }
         caller = sender;
-        right = new ReadRight(sender, right.topics(), group);
+        permission = new ReadPermission(sender, permission.topics(), group);
     }
 
     /** Leaves the group until the owner polls with access again. Does not block. */
     void leaveIfRevoked() {
         PullSource now = source;
-        if (now != null && now != revoked && now.isMember() && right.isRevoked()) {
+        if (now != null && now != revoked && now.isMember() && permission.isRevoked()) {
             revoked = now;
             var _ = now.end(false);
             wake.release();
@@ -127,12 +128,12 @@ public final class PullConsumer {
 
     /** Checks that the owner may read these topics, and uses them for later permission checks. */
     private void require(List<String> topics) {
-        var wanted = new ReadRight(caller, topics, group);
-        Rejected objection = wanted.objection();
-        if (objection != null) {
-            throw PullRefused.by(objection);
+        var wanted = new ReadPermission(caller, topics, group);
+        Rejection rejection = wanted.rejection();
+        if (rejection != null) {
+            throw PullRejectedException.by(rejection);
         }
-        right = wanted;
+        permission = wanted;
     }
 
     /** Subscribes to these topics as a member of the group, replacing the previous subscription. */
@@ -165,7 +166,7 @@ public final class PullConsumer {
     private void requireNotAssigned() {
         requireAlive();
         if (source != null && !isSubscribed) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.STATE,
                     "consumer "
                             + name
@@ -217,7 +218,7 @@ public final class PullConsumer {
     public synchronized void assign(Set<TopicPartition> partitions) {
         requireAlive();
         if (isSubscribed) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.STATE,
                     "consumer "
                             + name
@@ -229,7 +230,7 @@ public final class PullConsumer {
         Set<TopicPartition> before = now.assignment();
         List<TopicPartition> added =
                 partitions.stream().filter(Predicate.not(before::contains)).toList();
-        Set<String> addedTopics = new HashSet<>(right.topics());
+        Set<String> addedTopics = new HashSet<>(permission.topics());
         before.forEach(partition -> addedTopics.remove(partition.topic()));
         await(now.retain(partitions));
         first.countPartitions(addedTopics::contains);
@@ -265,15 +266,15 @@ public final class PullConsumer {
     }
 
     private synchronized void requireAlive() {
-        if (isOver) {
-            throw PullRefused.of(
+        if (isClosed) {
+            throw PullRejectedException.of(
                     Reason.UNKNOWN_INSTANCE, "consumer " + name + " of " + group + " was deleted");
         }
     }
 
     private PullSource source() {
         PullSource now = reading();
-        PullRefused failure = now.failure();
+        PullRejectedException failure = now.failure();
         if (failure != null) {
             throw failure;
         }
@@ -285,16 +286,16 @@ public final class PullConsumer {
         requireAlive();
         follow();
         // A permission may have been revoked during a long poll.
-        Rejected objection = right.objection();
-        if (objection != null) {
-            throw PullRefused.by(objection);
+        Rejection rejection = permission.rejection();
+        if (rejection != null) {
+            throw PullRejectedException.by(rejection);
         }
         if (source != null && source == revoked) {
-            join(right.topics());
+            join(permission.topics());
         }
         PullSource now = source;
         if (now == null) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.STATE,
                     "consumer "
                             + name
@@ -305,10 +306,11 @@ public final class PullConsumer {
 
     /**
      * Returns the next records, and waits for the first of them.
+     *
      * @param retry the requested batch number: the last number returns the same records again, and
-     * the following number returns the next ones; null always returns the next ones
+     *     the following number returns the next ones; null always returns the next ones
      * @param isDisconnected whether the client has closed the request; the poll then takes no
-     * records
+     *     records
      */
     public PullBatch poll(
             long timeoutMs, long bytesMax, @Nullable Long retry, BooleanSupplier isDisconnected)
@@ -329,16 +331,17 @@ public final class PullConsumer {
     /**
      * Commits the offsets of the next records to process.
      *
-     * @param notes the metadata that the client stores with an offset
+     * @param offsetMetadata the metadata that the client stores with an offset
      */
-    public void commit(Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> notes)
+    public void commit(
+            Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> offsetMetadata)
             throws InterruptedException {
         awaitUntil(() -> !sourceOrNone().awaits(nextOffsets.keySet()), ASSIGNMENT_MS);
-        var response = sourceOrNone().commit(nextOffsets, notes);
+        var response = sourceOrNone().commit(nextOffsets, offsetMetadata);
         await(response);
-        given(
+        valueOrThrow(
                 response.getNow(
-                        Answer.refused(
+                        CallResult.failure(
                                 ErrorCode.REQUEST_TIMED_OUT,
                                 "the commit of group " + group + " timed out")));
     }
@@ -353,16 +356,17 @@ public final class PullConsumer {
     /** The group's committed offsets for these partitions. */
     public Map<TopicPartition, Position> committed(List<TopicPartition> partitions) {
         requireAlive();
-        return given(services.calls().positions(group, partitions).join());
+        return valueOrThrow(services.calls().positions(group, partitions).join());
     }
 
     /**
      * Seeks to these offsets.
+     *
      * @param waitMs how long to wait for a partition to be assigned
      */
     public void seek(Map<TopicPartition, Long> offsets, long waitMs) throws InterruptedException {
         if (!awaitUntil(() -> reading().assignment().containsAll(offsets.keySet()), waitMs)) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.STATE,
                     "not all of "
                             + offsets.keySet()
@@ -396,25 +400,27 @@ public final class PullConsumer {
         return services.subscriptions().fetches().reader().sleeper();
     }
 
-    private static <T> T given(Answer<T> answer) {
-        return switch (answer) {
-            case Answer.Given<T> given -> given.value();
-            case Answer.Refused<T> refused -> throw PullRefused.by(refused.rejected());
+    private static <T> T valueOrThrow(CallResult<T> response) {
+        return switch (response) {
+            case CallResult.Success<T> given -> given.value();
+            case CallResult.Failure<T> rejected ->
+                    throw PullRejectedException.by(rejected.rejected());
         };
     }
 
     /**
      * Closes the consumer permanently. Waiting polls are rejected.
-     * @param isWanted whether the client requested it
+     *
+     * @param isRequested whether the client requested it
      */
-    CompletableFuture<?> end(boolean isWanted) {
+    CompletableFuture<?> end(boolean isRequested) {
         PullSource last;
         synchronized (this) {
-            isOver = true;
+            isClosed = true;
             last = source;
             source = null;
         }
         wake.release();
-        return last == null ? CompletableFuture.completedFuture(null) : last.end(isWanted);
+        return last == null ? CompletableFuture.completedFuture(null) : last.end(isRequested);
     }
 }

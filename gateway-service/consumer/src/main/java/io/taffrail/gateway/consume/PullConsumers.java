@@ -1,7 +1,7 @@
 package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.consume.PullRefused.Reason;
+import io.taffrail.gateway.consume.PullRejectedException.Reason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +19,7 @@ public final class PullConsumers {
     private final PullLimits limits;
     private final ConcurrentHashMap<Key, Instance> instances = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
-    private final AtomicLong refusedCount = new AtomicLong();
+    private final AtomicLong rejectedCount = new AtomicLong();
     private final PullBudget budget;
 
     private record Key(String group, String name) {}
@@ -59,27 +59,27 @@ public final class PullConsumers {
     }
 
     /** How many instances were rejected because the limit was reached. */
-    public long refusedCount() {
-        return refusedCount.get();
+    public long rejectedCount() {
+        return rejectedCount.get();
     }
 
     /** The memory used by polls in progress. */
     public long takenBytes() {
-        return budget.takenBytes();
+        return budget.reservedBytes();
     }
 
     /**
      * @param owner the only user who may use it
      * @param name unique within the group, or null to generate one
-     * @throws PullRefused if the name is taken or the instance limit is reached
+     * @throws PullRejectedException if the name is taken or the instance limit is reached
      */
     public PullConsumer create(
             CallerAccess owner, String group, @Nullable String name, PullOptions options) {
         String given = name == null ? "rest-consumer-" + services.newMemberId() : name;
         if (count.incrementAndGet() > limits.instancesMax()) {
             count.decrementAndGet();
-            refusedCount.incrementAndGet();
-            throw PullRefused.of(
+            rejectedCount.incrementAndGet();
+            throw PullRejectedException.of(
                     Reason.TOO_MANY,
                     "this gateway has reached its limit of "
                             + limits.instancesMax()
@@ -96,8 +96,8 @@ public final class PullConsumers {
     }
 
     /** The error for a name that is already in use, here or on another gateway. */
-    public static PullRefused exists(String group, String name) {
-        return PullRefused.of(
+    public static PullRejectedException exists(String group, String name) {
+        return PullRejectedException.of(
                 Reason.EXISTS,
                 "group "
                         + group
@@ -112,7 +112,7 @@ public final class PullConsumers {
     }
 
     /**
-     * @throws PullRefused if it is not on this gateway, or belongs to another user
+     * @throws PullRejectedException if it is not on this gateway, or belongs to another user
      */
     public Use use(CallerAccess caller, String group, String name) {
         Instance instance = instances.get(new Key(group, name));
@@ -137,7 +137,8 @@ public final class PullConsumers {
 
     /**
      * Commits the processed offsets, and leaves the group.
-     * @throws PullRefused if it is not on this gateway, or belongs to another user
+     *
+     * @throws PullRejectedException if it is not on this gateway, or belongs to another user
      */
     public void delete(CallerAccess caller, String group, String name) {
         use(caller, group, name).close();
@@ -149,8 +150,8 @@ public final class PullConsumers {
         instance.consumer.end(true).join();
     }
 
-    private PullRefused unknown(String group, String name) {
-        return PullRefused.of(
+    private PullRejectedException unknown(String group, String name) {
+        return PullRejectedException.of(
                 Reason.UNKNOWN_INSTANCE,
                 "group "
                         + group

@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a pull consumer.
+ *
  * @param format how keys and values are encoded
  * @param reset where to start in a partition without a committed offset
- * @param commitsItself whether delivered records are committed when the next poll arrives
+ * @param isAutoCommit whether delivered records are committed when the next poll arrives
  * @param bytesMin the size that a poll waits for until its timeout; 1 for any record
  * @param timeoutMs the default timeout of a poll
  * @param offsets how the client's committed offsets are interpreted
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record PullOptions(
         DataFormat format,
         Reset reset,
-        boolean commitsItself,
+        boolean isAutoCommit,
         int bytesMin,
         int timeoutMs,
         Offsets offsets,

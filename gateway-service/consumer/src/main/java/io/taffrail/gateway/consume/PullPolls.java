@@ -1,10 +1,10 @@
 package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.consume.Lease.Mark;
-import io.taffrail.gateway.consume.PullRefused.Reason;
+import io.taffrail.gateway.consume.PullRejectedException.Reason;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -87,10 +87,11 @@ final class PullPolls {
 
     /**
      * Returns the next records, and waits for the first of them.
+     *
      * @param retry the requested batch number: the last number returns the same records again, and
-     * the following number returns the next ones; null always returns the next ones
+     *     the following number returns the next ones; null always returns the next ones
      * @param isDisconnected whether the client has closed the request; the poll then takes no
-     * records
+     *     records
      */
     PullBatch poll(
             long timeoutMs, long bytesMax, @Nullable Long retry, BooleanSupplier isDisconnected)
@@ -98,7 +99,7 @@ final class PullPolls {
         // The client has probably closed the poll that holds the lock.
         wake.release();
         if (!turn.tryLock(timeoutMs + TURN_MS, TimeUnit.MILLISECONDS)) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.BUSY, "another poll of consumer " + name + " is still in progress");
         }
         try {
@@ -110,7 +111,7 @@ final class PullPolls {
             requireConnected(isDisconnected);
             PullSource from = source.get();
             if (retry != null && retry == number && !lastBatch.isEmpty()) {
-                return again(from);
+                return repeatLastBatch(from);
             }
             if (retry == null || retry != number) {
                 requireNext(retry);
@@ -126,7 +127,7 @@ final class PullPolls {
 
     private static void requireConnected(BooleanSupplier isDisconnected) {
         if (isDisconnected.getAsBoolean()) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.STATE,
                     "the client closed its side of the connection, so the poll took no records: keep the connection open until the response arrives");
         }
@@ -134,7 +135,7 @@ final class PullPolls {
 
     private void requireNext(@Nullable Long retry) {
         if (retry != null && retry != number + 1) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.STATE,
                     "batch "
                             + retry
@@ -150,10 +151,10 @@ final class PullPolls {
 
     private PullBatch next(long timeoutMs, long bytesMax, BooleanSupplier isDisconnected)
             throws InterruptedException {
-        var gathering = new PullGathering(options.format(), bytesMax, budget);
+        var accumulator = new PullAccumulator(options.format(), bytesMax, budget);
         List<PullPiece> pieces = new ArrayList<>();
         List<Range> ranges = new ArrayList<>();
-        boolean isGiven = false;
+        boolean isReturned = false;
         try {
             long beginNs = services.clock().nanoTime();
             while (true) {
@@ -163,9 +164,9 @@ final class PullPolls {
                 Map<TopicPartition, Long> starts = positions(marks);
                 reader.round(
                         starts,
-                        gathering,
+                        accumulator,
                         partition -> from.restart(Objects.requireNonNull(marks.get(partition))));
-                for (PullPiece piece : gathering.takePieces()) {
+                for (PullPiece piece : accumulator.takePieces()) {
                     Mark start =
                             Objects.requireNonNull(marks.get(piece.partition()))
                                     .at(piece.fromOffset());
@@ -177,27 +178,28 @@ final class PullPolls {
                 requireConnected(isDisconnected);
                 long waitedMs = (services.clock().nanoTime() - beginNs) / 1_000_000;
                 long leftMs = timeoutMs - waitedMs;
-                boolean isEnough = gathering.isFull() || gathering.bytes() >= options.bytesMin();
+                boolean isEnough =
+                        accumulator.isFull() || accumulator.bytes() >= options.bytesMin();
                 if (isEnough || leftMs <= 0) {
                     break;
                 }
-                refuse(gathering, from.isMember(), false);
+                throwIfFailed(accumulator, from.isMember(), false);
                 Map<TopicPartition, Long> positions = positions(from.readable());
                 reader.await(positions, leftMs);
             }
-            if (gathering.bytes() == 0) {
-                refuse(gathering, source.get().isMember(), true);
+            if (accumulator.bytes() == 0) {
+                throwIfFailed(accumulator, source.get().isMember(), true);
             }
             lastBatch = ranges;
-            isGiven = true;
-            return batch(pieces, gathering);
+            isReturned = true;
+            return batch(pieces, accumulator);
         } finally {
-            if (!isGiven) {
+            if (!isReturned) {
                 ranges.forEach(range -> range.source().rewind(range.from()));
-                budget.giveBack(gathering.takenBytes());
+                budget.release(accumulator.takenBytes());
             }
             ranges.forEach(range -> range.source().pollEnded());
-            reader.rest();
+            reader.discardRecords();
         }
     }
 
@@ -211,7 +213,7 @@ final class PullPolls {
         });
         if (!ids.equals(topicIds)) {
             topicIds = ids;
-            reader.rest();
+            reader.discardRecords();
             reader = newReader();
         }
         return positions;
@@ -240,9 +242,9 @@ final class PullPolls {
      * The poll waits while a leader is elected. A permanent error is reported only if there are no
      * records.
      */
-    private void refuse(PullGathering gathering, boolean isMember, boolean isAtEnd) {
-        Rejected failure = gathering.failure();
-        boolean isLasting =
+    private void throwIfFailed(PullAccumulator accumulator, boolean isMember, boolean isAtEnd) {
+        Rejection failure = accumulator.failure();
+        boolean isPermanent =
                 failure != null
                         && (failure.reason() == ErrorCode.CORRUPT_MESSAGE
                                 || failure.reason() == ErrorCode.TOPIC_AUTHORIZATION_FAILED);
@@ -250,55 +252,55 @@ final class PullPolls {
                 failure != null
                         && failure.reason() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
                         && !isMember;
-        if (failure != null && gathering.bytes() == 0 && (isLasting || isAtEnd && isGone)) {
-            throw PullRefused.by(failure);
+        if (failure != null && accumulator.bytes() == 0 && (isPermanent || isAtEnd && isGone)) {
+            throw PullRejectedException.by(failure);
         }
-        if (isAtEnd && gathering.isOverBudget()) {
-            throw PullRefused.of(
+        if (isAtEnd && accumulator.isOverBudget()) {
+            throw PullRejectedException.of(
                     Reason.BUSY,
                     "the memory for poll responses is exhausted: retry, reduce max_bytes, or increase"
                             + " taffrail.gateway.consumer-bytes-max");
         }
     }
 
-    private PullBatch again(PullSource from) {
-        var gathering = new PullGathering(options.format(), Long.MAX_VALUE, budget);
-        boolean isGiven = false;
+    private PullBatch repeatLastBatch(PullSource from) {
+        var accumulator = new PullAccumulator(options.format(), Long.MAX_VALUE, budget);
+        boolean isReturned = false;
         try {
             for (Range range : lastBatch) {
                 // A released partition is left to its next owner, who starts before these records.
                 if (range.source() == from && from.isRepeatable(range.from())) {
-                    reader.again(
+                    reader.reread(
                             range.from().lease().partition,
                             range.from().offset(),
                             range.to(),
-                            gathering);
+                            accumulator);
                 }
             }
-            if (gathering.isOverBudget()) {
-                refuse(gathering, true, true);
+            if (accumulator.isOverBudget()) {
+                throwIfFailed(accumulator, true, true);
             }
-            Rejected failure = gathering.failure();
+            Rejection failure = accumulator.failure();
             if (failure != null) {
-                throw PullRefused.by(failure);
+                throw PullRejectedException.by(failure);
             }
-            isGiven = true;
-            return batch(gathering.takePieces(), gathering);
+            isReturned = true;
+            return batch(accumulator.takePieces(), accumulator);
         } finally {
-            if (!isGiven) {
-                budget.giveBack(gathering.takenBytes());
+            if (!isReturned) {
+                budget.release(accumulator.takenBytes());
             }
         }
     }
 
-    private PullBatch batch(List<PullPiece> pieces, PullGathering gathering) {
+    private PullBatch batch(List<PullPiece> pieces, PullAccumulator accumulator) {
         var response = new CountDownLatch(1);
         lastResponse = response;
         return new PullBatch(
                 number,
                 pieces,
                 () -> {
-                    budget.giveBack(gathering.takenBytes());
+                    budget.release(accumulator.takenBytes());
                     response.countDown();
                 });
     }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
@@ -9,8 +9,8 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.ChunkReader;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Turns;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ final class PullReader {
      * A fetch that is in flight or whose result is not used yet. The result is empty if its records
      * were not retained.
      */
-    private record Probe(long position, CompletableFuture<Optional<Read>> answer) {}
+    private record Probe(long position, CompletableFuture<Optional<Read>> result) {}
 
     /**
      * @param schemas the schemas that the records may use
@@ -82,11 +82,12 @@ final class PullReader {
 
     /**
      * Collects the records that are available now.
+     *
      * @param onOutOfRange receives the partitions whose position is out of range
      */
     void round(
             Map<TopicPartition, Long> positions,
-            PullGathering gathering,
+            PullAccumulator accumulator,
             Consumer<TopicPartition> onOutOfRange)
             throws InterruptedException {
         probes.entrySet()
@@ -105,13 +106,13 @@ final class PullReader {
         });
         awaitPrompt(prompt);
         List<TopicPartition> inTurn = new ArrayList<>(positions.keySet());
-        for (int i = 0; i < inTurn.size() && !gathering.isFull(); i++) {
+        for (int i = 0; i < inTurn.size() && !accumulator.isFull(); i++) {
             TopicPartition partition = turns.current(inTurn);
             turns.pass();
             Probe probe = probes.get(partition);
-            if (probe != null && probe.answer().isDone()) {
+            if (probe != null && probe.result().isDone()) {
                 probes.remove(partition);
-                read(partition, probe, gathering, onOutOfRange);
+                read(partition, probe, accumulator, onOutOfRange);
             }
         }
     }
@@ -136,10 +137,10 @@ final class PullReader {
     }
 
     /** The poll has ended. A consumer keeps no records between polls. */
-    void rest() {
+    void discardRecords() {
         keepableBytes.set(0);
         probes.replaceAll((_, probe) ->
-                probe.answer().getNow(Optional.empty()).orElse(null) instanceof Read.Records
+                probe.result().getNow(Optional.empty()).orElse(null) instanceof Read.Records
                         ? new Probe(
                                 probe.position(),
                                 CompletableFuture.completedFuture(Optional.empty()))
@@ -154,12 +155,12 @@ final class PullReader {
                 .await(
                         CompletableFuture.allOf(
                                 prompt.stream()
-                                        .map(Probe::answer)
+                                        .map(Probe::result)
                                         .toArray(CompletableFuture<?>[]::new)),
                         PROMPT_MS);
         for (Probe late : prompt) {
-            if (!late.answer().isDone()) {
-                late.answer().thenRun(wake::release);
+            if (!late.result().isDone()) {
+                late.result().thenRun(wake::release);
             }
         }
         if (Thread.interrupted()) {
@@ -170,15 +171,15 @@ final class PullReader {
     private void read(
             TopicPartition partition,
             Probe probe,
-            PullGathering gathering,
+            PullAccumulator accumulator,
             Consumer<TopicPartition> onOutOfRange) {
-        Optional<Read> probed = probe.answer().join();
-        Rejected failure =
+        Optional<Read> probed = probe.result().join();
+        Rejection failure =
                 gather(
                         partition,
                         probe.position(),
                         Long.MAX_VALUE,
-                        gathering,
+                        accumulator,
                         cursor ->
                                 probed.filter(_ -> cursor.position() == probe.position())
                                         .orElseGet(() -> cursor.read(FETCH_BYTES, 0).join()));
@@ -189,21 +190,21 @@ final class PullReader {
             onOutOfRange.accept(partition);
         } else {
             quietSinceNs.put(partition, nanoTime.getAsLong());
-            gathering.fail(partition, failure);
+            accumulator.fail(partition, failure);
         }
     }
 
     /** Reads the records between two offsets again, without those that were deleted. */
-    void again(TopicPartition partition, long from, long to, PullGathering gathering) {
-        Rejected failure =
+    void reread(TopicPartition partition, long from, long to, PullAccumulator accumulator) {
+        Rejection failure =
                 gather(
                         partition,
                         from,
                         to,
-                        gathering,
+                        accumulator,
                         cursor -> cursor.knowingEnd(to).skippingDeleted().next(FETCH_BYTES));
         if (failure != null && failure.reason() != ErrorCode.OFFSET_OUT_OF_RANGE) {
-            gathering.fail(partition, failure);
+            accumulator.fail(partition, failure);
         }
     }
 
@@ -212,40 +213,40 @@ final class PullReader {
      *
      * @param to {@link Long#MAX_VALUE} to stop at the end of the log, or when the poll is full
      */
-    private @Nullable Rejected gather(
+    private @Nullable Rejection gather(
             TopicPartition partition,
             long from,
             long to,
-            PullGathering gathering,
+            PullAccumulator accumulator,
             Function<ReadCursor, Read> fetch) {
         var chunks = new ChunkReader(reader, schemas);
         for (long position = from; position < to; ) {
-            Answer<Optional<FetchedChunk>> result = chunks.read(partition, position, fetch);
-            if (result instanceof Answer.Refused<Optional<FetchedChunk>>(Rejected why)) {
+            CallResult<Optional<FetchedChunk>> result = chunks.read(partition, position, fetch);
+            if (result instanceof CallResult.Failure<Optional<FetchedChunk>>(Rejection why)) {
                 return withRemedy(why, position);
             }
-            if (!(result instanceof Answer.Given<Optional<FetchedChunk>>(var found))
+            if (!(result instanceof CallResult.Success<Optional<FetchedChunk>>(var found))
                     || found.isEmpty()) {
                 break;
             }
             FetchedChunk chunk = found.get();
             try {
-                position = gathering.add(chunk, position, to);
+                position = accumulator.add(chunk, position, to);
             } catch (CorruptBatchException e) {
                 return withRemedy(Read.corrupt(e), position);
             }
             if (position == chunk.firstOffset()
                     || to == Long.MAX_VALUE
-                            && (position >= chunk.endOffset() || gathering.isFull())) {
+                            && (position >= chunk.endOffset() || accumulator.isFull())) {
                 break;
             }
         }
         return null;
     }
 
-    private static Rejected withRemedy(Rejected why, long position) {
+    private static Rejection withRemedy(Rejection why, long position) {
         return why.reason() == ErrorCode.CORRUPT_MESSAGE
-                ? new Rejected(
+                ? new Rejection(
                         why.reason(),
                         why.message()
                                 + "; to continue after it, POST positions above offset "
@@ -258,11 +259,11 @@ final class PullReader {
         int longMs = (int) Math.min(waitMs, LONG_WAIT_MS_MAX);
         positions.forEach((partition, position) -> {
             if (!probes.containsKey(partition) && !quietSinceNs.containsKey(partition)) {
-                probe(partition, position, longMs).answer().thenRun(wake::release);
+                probe(partition, position, longMs).result().thenRun(wake::release);
             }
         });
-        long boundMs =
+        long limitMs =
                 Math.min(waitMs, quietSinceNs.isEmpty() ? ACCESS_CHECK_MS : RETRY_NS / 1_000_000);
-        wake.tryAcquire(boundMs, TimeUnit.MILLISECONDS);
+        wake.tryAcquire(limitMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -3,11 +3,11 @@ package io.taffrail.gateway.consume;
 import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.Lease.Phase;
 import io.taffrail.gateway.consume.MemberCommits.Request;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.OnReset;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The partitions of a pull consumer, from its first subscription or assignment until it
  * unsubscribes. A poll acknowledges what the polls before it have delivered. Any thread may use it.
  */
-final class PullSource implements Transport {
+final class PullSource implements MemberTransport {
     private final GroupServices services;
     private final String group;
 
@@ -40,7 +40,7 @@ final class PullSource implements Transport {
      */
     private final Map<Lease, Mark> gathered = new HashMap<>();
 
-    private volatile @Nullable PullRefused failure;
+    private volatile @Nullable PullRejectedException failure;
     private volatile List<TopicPartition> withoutPosition = List.of();
 
     /**
@@ -59,7 +59,7 @@ final class PullSource implements Transport {
         this.group = group;
 
         this.wake = wake;
-        this.partitions = new MemberPartitions(options.commitsItself());
+        this.partitions = new MemberPartitions(options.isAutoCommit());
 
         this.member =
                 new Member(
@@ -119,7 +119,7 @@ final class PullSource implements Transport {
     }
 
     /** Why no more records can come, or null. */
-    @Nullable PullRefused failure() {
+    @Nullable PullRejectedException failure() {
         List<TopicPartition> missing = withoutPosition;
         if (failure != null || missing.isEmpty()) {
             return failure;
@@ -129,8 +129,8 @@ final class PullSource implements Transport {
                         lease.phase == Phase.LOCATING && missing.contains(lease.partition));
         return open.isEmpty()
                 ? null
-                : PullRefused.of(
-                        PullRefused.Reason.STATE,
+                : PullRejectedException.of(
+                        PullRejectedException.Reason.STATE,
                         "group "
                                 + group
                                 + " has no valid offset for "
@@ -161,7 +161,7 @@ final class PullSource implements Transport {
 
     /** Whether one of these may still be assigned for the first time. */
     boolean awaits(Collection<TopicPartition> wanted) {
-        return member.objection(wanted) != null && wanted.stream().noneMatch(partitions::hasHeld);
+        return member.rejection(wanted) != null && wanted.stream().noneMatch(partitions::hasHeld);
     }
 
     /** Where to read next. */
@@ -260,19 +260,21 @@ final class PullSource implements Transport {
     }
 
     /** Commits the offsets of the next records to process. */
-    CompletableFuture<Answer<Committed>> commit(
-            Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> notes) {
+    CompletableFuture<CallResult<Committed>> commit(
+            Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> offsetMetadata) {
         return nextOffsets.isEmpty()
-                ? CompletableFuture.completedFuture(Answer.of(Committed.DONE))
-                : member.commit(new Request.Chosen(nextOffsets, notes));
+                ? CompletableFuture.completedFuture(CallResult.of(Committed.DONE))
+                : member.commit(new Request.Chosen(nextOffsets, offsetMetadata));
     }
 
     /**
      * Stops reading and leaves the group.
-     * @param isWanted whether the client requested it, and so has processed the delivered records
+     *
+     * @param isRequested whether the client requested it, and so has processed the delivered
+     *     records
      */
-    CompletableFuture<?> end(boolean isWanted) {
-        if (isWanted) {
+    CompletableFuture<?> end(boolean isRequested) {
+        if (isRequested) {
             acknowledge();
         }
         return member.leave().thenRun(wake::release);
@@ -296,8 +298,8 @@ final class PullSource implements Transport {
     }
 
     @Override
-    public void failed(Rejected why) {
-        failure = PullRefused.by(why);
+    public void failed(Rejection why) {
+        failure = PullRejectedException.by(why);
         wake.release();
     }
 }

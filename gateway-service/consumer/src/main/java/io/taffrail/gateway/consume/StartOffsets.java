@@ -1,6 +1,6 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.StartPosition;
@@ -53,9 +53,10 @@ final class StartOffsets {
 
     /**
      * The result omits leases whose leaders are currently unavailable.
+     *
      * @param outOfRange the leases whose committed offset must be ignored
      */
-    CompletableFuture<Answer<List<Start>>> find(List<Lease> leases, List<Lease> outOfRange) {
+    CompletableFuture<CallResult<List<Start>>> find(List<Lease> leases, List<Lease> outOfRange) {
         return services.calls()
                 .committed(group, partitions(leases))
                 .thenCompose(response ->
@@ -82,15 +83,15 @@ final class StartOffsets {
      * topic. The first member is assigned all partitions and commits their start together, so these
      * are the ones that follow a partition with an offset.
      */
-    private CompletableFuture<Answer<Set<Lease>>> added(List<Lease> unread) {
+    private CompletableFuture<CallResult<Set<Lease>>> added(List<Lease> unread) {
         Map<String, Integer> highest = new TreeMap<>();
         for (Lease lease : unread) {
             if (mayBeAdded(lease)) {
                 highest.merge(lease.partition.topic(), lease.partition.partition(), Math::max);
             }
         }
-        CompletableFuture<Answer<Set<Lease>>> all =
-                CompletableFuture.completedFuture(Answer.of(new HashSet<>()));
+        CompletableFuture<CallResult<Set<Lease>>> all =
+                CompletableFuture.completedFuture(CallResult.of(new HashSet<>()));
         for (var topic : highest.entrySet()) {
             all =
                     all.thenCombine(
@@ -120,7 +121,7 @@ final class StartOffsets {
     }
 
     /** The first partition below {@code end} that has an offset, or else {@code end}. */
-    private CompletableFuture<Answer<Integer>> lowestCommitted(String topic, int end) {
+    private CompletableFuture<CallResult<Integer>> lowestCommitted(String topic, int end) {
         List<TopicPartition> lower =
                 IntStream.range(0, end)
                         .mapToObj(number -> new TopicPartition(topic, number))
@@ -130,7 +131,7 @@ final class StartOffsets {
                 .thenApply(response ->
                         response.fold(
                                 offsets ->
-                                        Answer.of(
+                                        CallResult.of(
                                                 offsets.keySet().stream()
                                                         .mapToInt(TopicPartition::partition)
                                                         .min()
@@ -139,11 +140,11 @@ final class StartOffsets {
                                 // the topic.
                                 why ->
                                         why.reason() == ErrorCode.UNSTABLE_OFFSET_COMMIT
-                                                ? Answer.of(0)
-                                                : Answer.refused(why)));
+                                                ? CallResult.of(0)
+                                                : CallResult.failure(why)));
     }
 
-    private CompletableFuture<Answer<List<Start>>> find(
+    private CompletableFuture<CallResult<List<Start>>> find(
             List<Lease> leases,
             Map<TopicPartition, Long> committed,
             Set<Lease> outOfRange,
@@ -170,18 +171,18 @@ final class StartOffsets {
         for (var entry : open.entrySet()) {
             all =
                     all.thenCombine(
-                            first.positions().ask(entry.getKey(), partitions(entry.getValue())),
+                            first.positions().query(entry.getKey(), partitions(entry.getValue())),
                             (found, offsets) -> {
                                 for (Lease lease : entry.getValue()) {
                                     if (offsets.get(lease.partition)
-                                            instanceof Answer.Given<Long>(Long at)) {
+                                            instanceof CallResult.Success<Long>(Long at)) {
                                         found.add(new Start(lease, at, Lease.UNKNOWN));
                                     }
                                 }
                                 return found;
                             });
         }
-        return all.thenApply(Answer::of);
+        return all.thenApply(CallResult::of);
     }
 
     void preferCommitted() {

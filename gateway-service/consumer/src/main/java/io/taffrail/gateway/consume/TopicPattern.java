@@ -1,6 +1,6 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.consume.PullRefused.Reason;
+import io.taffrail.gateway.consume.PullRejectedException.Reason;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -37,12 +37,12 @@ public final class TopicPattern {
     private final Pattern counted;
 
     /**
-     * @throws PullRefused when the text is too long or is not a regular expression
+     * @throws PullRejectedException when the text is too long or is not a regular expression
      */
     public TopicPattern(String text) {
         this.text = text;
         if (text.length() > CHARS_MAX) {
-            throw PullRefused.of(
+            throw PullRejectedException.of(
                     Reason.INVALID,
                     "topic_pattern has "
                             + text.length()
@@ -73,14 +73,14 @@ public final class TopicPattern {
 
     /**
      * Tests whole topic names, for one pass over the topics on one thread. The predicate throws
-     * {@link PullRefused} when the pass exceeds its limit.
+     * {@link PullRejectedException} when the pass exceeds its limit.
      */
     public Predicate<String> newMatcher() {
         return new CountedName()::matches;
     }
 
-    private PullRefused invalid(String why) {
-        return PullRefused.of(Reason.INVALID, "topic_pattern " + text + " " + why);
+    private PullRejectedException invalid(String why) {
+        return PullRejectedException.of(Reason.INVALID, "topic_pattern " + text + " " + why);
     }
 
     private final class CountedName implements CharSequence {
@@ -106,7 +106,7 @@ public final class TopicPattern {
             }
         }
 
-        private PullRefused tooComplex() {
+        private PullRejectedException tooComplex() {
             return invalid(
                     "is too complex: it did not finish within the limit of "
                             + stepsMax

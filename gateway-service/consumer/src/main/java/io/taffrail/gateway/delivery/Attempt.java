@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One request and its result.
+ *
  * @param record null for a test
  * @param status null if there was no response
  * @param error why there was no response
@@ -13,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Attempt(
         String id,
-        @Nullable RecordId record,
+        @Nullable WebhookRecordId record,
         long startMs,
         long durationNs,
-        Outcome outcome,
+        AttemptOutcome outcome,
         @Nullable Integer status,
         @Nullable String error,
         String response,

@@ -51,20 +51,20 @@ public final class DeliveryPolicy {
     /**
      * @param sequence orders requests by their start
      */
-    record Request(RecordId record, int deliveryCount, long sequence, boolean isProbe) {}
+    record Request(WebhookRecordId record, int deliveryCount, long sequence, boolean isProbe) {}
 
     /** How to settle a record. RETURN spends no attempt. */
-    public record Verdict(Action action, long delayMs) {
-        static final Verdict ACCEPT = new Verdict(Action.ACCEPT, QueueCommand.BY_SETTING);
-        static final Verdict RELEASE = new Verdict(Action.RELEASE, QueueCommand.BY_SETTING);
-        static final Verdict REJECT = new Verdict(Action.REJECT, QueueCommand.BY_SETTING);
-        public static final Verdict RETURN = new Verdict(Action.RETURN, 0);
+    public record Settlement(Action action, long delayMs) {
+        static final Settlement ACCEPT = new Settlement(Action.ACCEPT, QueueCommand.BY_SETTING);
+        static final Settlement RELEASE = new Settlement(Action.RELEASE, QueueCommand.BY_SETTING);
+        static final Settlement REJECT = new Settlement(Action.REJECT, QueueCommand.BY_SETTING);
+        public static final Settlement RETURN = new Settlement(Action.RETURN, 0);
     }
 
     /** The sequences of a record's first and latest failed requests, and when the first failed. */
     private record Suspect(long first, long latest, long sinceMs) {}
 
-    private record AcceptedCheck(RecordId record, long atMs) {}
+    private record AcceptedCheck(WebhookRecordId record, long atMs) {}
 
     /** The failures since the last success that no record is known to have caused. */
     private static final class Streak {
@@ -84,7 +84,7 @@ public final class DeliveryPolicy {
     }
 
     private final int concurrencyMax;
-    private final LinkedHashMap<RecordId, Suspect> suspects = new LinkedHashMap<>();
+    private final LinkedHashMap<WebhookRecordId, Suspect> suspects = new LinkedHashMap<>();
     private int concurrency;
     private int inFlight;
     private boolean isProbeInFlight;
@@ -92,7 +92,7 @@ public final class DeliveryPolicy {
     private long latestSuccess = -1;
     private long heldUntilMs = Long.MIN_VALUE;
     private @Nullable Streak streak;
-    private @Nullable RecordId awaitingCheck;
+    private @Nullable WebhookRecordId awaitingCheck;
     private @Nullable AcceptedCheck acceptedCheck;
 
     DeliveryPolicy(int concurrencyMax) {
@@ -133,7 +133,7 @@ public final class DeliveryPolicy {
         return waiting <= ahead / 2 ? ahead - waiting : 0;
     }
 
-    Request start(RecordId record, int deliveryCount) {
+    Request start(WebhookRecordId record, int deliveryCount) {
         inFlight++;
         isProbeInFlight |= isProbing();
         return new Request(record, deliveryCount, nextSequence++, isProbing());
@@ -152,11 +152,11 @@ public final class DeliveryPolicy {
      * An accepted check is no evidence against other records: an endpoint may accept only
      * duplicates.
      */
-    void finishCheck(Outcome outcome, long retryAfterMs, long nowMs) {
+    void finishCheck(AttemptOutcome outcome, long retryAfterMs, long nowMs) {
         inFlight--;
         hold(retryAfterMs, nowMs);
         acceptedCheck =
-                outcome == Outcome.DELIVERED && awaitingCheck != null
+                outcome == AttemptOutcome.DELIVERED && awaitingCheck != null
                         ? new AcceptedCheck(awaitingCheck, nowMs)
                         : null;
         awaitingCheck = null;
@@ -167,38 +167,43 @@ public final class DeliveryPolicy {
         streak = null;
     }
 
-    Verdict finish(
-            Request request, Outcome outcome, long retryAfterMs, Retries retries, long nowMs) {
+    Settlement finish(
+            Request request,
+            AttemptOutcome outcome,
+            long retryAfterMs,
+            Retries retries,
+            long nowMs) {
         inFlight--;
         isProbeInFlight &= !request.isProbe;
-        if (outcome == Outcome.DELIVERED) {
+        if (outcome == AttemptOutcome.DELIVERED) {
             succeed(request);
-            return Verdict.ACCEPT;
+            return Settlement.ACCEPT;
         }
-        if (outcome != Outcome.FAILED) {
+        if (outcome != AttemptOutcome.FAILED) {
             concurrency = Math.max(1, concurrency / 2);
             hold(retryAfterMs, nowMs);
         }
         Suspect suspect = suspects.get(request.record);
         boolean isCause =
                 suspect != null
-                        && (outcome == Outcome.FAILED
+                        && (outcome == AttemptOutcome.FAILED
                                 ? suspect.first < latestSuccess
-                                : outcome == Outcome.OVERLOADED && suspect.latest < latestSuccess);
+                                : outcome == AttemptOutcome.OVERLOADED
+                                        && suspect.latest < latestSuccess);
         if (request.sequence > latestSuccess) {
             extendStreak(request, outcome, isCause, nowMs);
         }
-        if (outcome == Outcome.UNREACHABLE) {
-            return Verdict.RETURN;
+        if (outcome == AttemptOutcome.UNREACHABLE) {
+            return Settlement.RETURN;
         }
-        if (outcome == Outcome.FAILED || outcome == Outcome.OVERLOADED) {
+        if (outcome == AttemptOutcome.FAILED || outcome == AttemptOutcome.OVERLOADED) {
             if (followsAcceptedCheck(request.record, nowMs)) {
                 suspects.remove(request.record);
                 acceptedCheck = null;
                 endStreak();
-                return Verdict.REJECT;
+                return Settlement.REJECT;
             }
-            boolean isAlone = outcome == Outcome.FAILED && suspect != null && inFlight == 0;
+            boolean isAlone = outcome == AttemptOutcome.FAILED && suspect != null && inFlight == 0;
             // With that many failing records, some must be blamed without evidence, or none is.
             boolean isRemembered = remember(request, suspect, nowMs);
             if (!isProbing() && (isCause || isAlone || !isRemembered)) {
@@ -207,12 +212,12 @@ public final class DeliveryPolicy {
             if (streak != null && suspect != null && isCheckDue(streak, suspect, retries, nowMs)) {
                 streak.checkedMs = nowMs;
                 awaitingCheck = request.record;
-                return Verdict.RETURN;
+                return Settlement.RETURN;
             }
         }
         // The delay grows, so that probes get past a series of bad records.
         long outageMs = streak == null ? 0 : nowMs - streak.startMs;
-        return new Verdict(
+        return new Settlement(
                 Action.RETURN,
                 Math.clamp(Math.max(retries.backoffMs, outageMs / 2), DELAY_MS_MIN, DELAY_MS_MAX));
     }
@@ -223,7 +228,7 @@ public final class DeliveryPolicy {
                 && nowMs - Math.max(streak.checkedMs, suspect.sinceMs) >= retries.ageLimitMs();
     }
 
-    private boolean followsAcceptedCheck(RecordId record, long nowMs) {
+    private boolean followsAcceptedCheck(WebhookRecordId record, long nowMs) {
         return acceptedCheck != null
                 && acceptedCheck.record.equals(record)
                 && hasAcceptedCheck(nowMs);
@@ -247,7 +252,8 @@ public final class DeliveryPolicy {
         }
     }
 
-    private void extendStreak(Request request, Outcome outcome, boolean isCause, long nowMs) {
+    private void extendStreak(
+            Request request, AttemptOutcome outcome, boolean isCause, long nowMs) {
         boolean isFirst = streak == null;
         if (streak == null) {
             if (isCause) {
@@ -280,11 +286,11 @@ public final class DeliveryPolicy {
         return true;
     }
 
-    private Verdict spendAttempt(Request request, Retries retries) {
+    private Settlement spendAttempt(Request request, Retries retries) {
         if (request.deliveryCount < retries.attemptsMax) {
-            return Verdict.RELEASE;
+            return Settlement.RELEASE;
         }
         suspects.remove(request.record);
-        return Verdict.REJECT;
+        return Settlement.REJECT;
     }
 }

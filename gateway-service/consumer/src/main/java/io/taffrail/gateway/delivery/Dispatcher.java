@@ -3,7 +3,7 @@ package io.taffrail.gateway.delivery;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import java.util.ArrayDeque;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Dispatcher {
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int REPEATED_BYTES_MAX = 64 * 1024;
-    private static final Verdict POSTPONE = new Verdict(Action.RETURN, 250);
+    private static final Settlement POSTPONE = new Settlement(Action.RETURN, 250);
 
     /** The endpoint, the queue and the clock. No method blocks. */
     public interface Ports {
@@ -36,7 +36,7 @@ public final class Dispatcher {
         /** Passes the result later, on the dispatcher's thread. */
         void send(Message message, Consumer<Attempt> onResult);
 
-        void settle(Job job, Verdict verdict, @Nullable String reason);
+        void settle(Job job, Settlement verdict, @Nullable String reason);
     }
 
     private record Retained(Message message, Reservation memory) {}
@@ -45,8 +45,8 @@ public final class Dispatcher {
     private final long startWithinMs;
     private final DeliveryMemory.Account memory;
     private final Ports ports;
-    private final Deque<Delivery> waiting = new ArrayDeque<>();
-    private final Map<RecordId, Delivery> inFlight = new HashMap<>();
+    private final Deque<WebhookDelivery> waiting = new ArrayDeque<>();
+    private final Map<WebhookRecordId, WebhookDelivery> inFlight = new HashMap<>();
     private @Nullable Retained lastDelivered;
     private boolean hasFailedSlowly;
 
@@ -83,7 +83,7 @@ public final class Dispatcher {
         return hasFailedSlowly ? Priority.HANGING : Priority.UNPROVEN;
     }
 
-    public void add(List<Delivery> deliveries) {
+    public void add(List<WebhookDelivery> deliveries) {
         waiting.addAll(deliveries);
     }
 
@@ -111,20 +111,20 @@ public final class Dispatcher {
     public void returnExpiring() {
         while (!waiting.isEmpty()
                 && ports.nowMs() - waiting.getFirst().lockedMs() > startWithinMs) {
-            settle(waiting.removeFirst(), Verdict.RETURN, null);
+            settle(waiting.removeFirst(), Settlement.RETURN, null);
         }
     }
 
     /** Returns all records that have not been sent. */
     public void returnWaiting() {
         while (!waiting.isEmpty()) {
-            settle(waiting.removeFirst(), Verdict.RETURN, null);
+            settle(waiting.removeFirst(), Settlement.RETURN, null);
         }
     }
 
     /** Returns the records of cancelled requests. No result may be passed afterwards. */
     public void returnInFlight() {
-        inFlight.values().forEach(delivery -> settle(delivery, Verdict.RETURN, null));
+        inFlight.values().forEach(delivery -> settle(delivery, Settlement.RETURN, null));
     }
 
     private void check() {
@@ -137,7 +137,7 @@ public final class Dispatcher {
                 });
     }
 
-    private void send(Delivery delivery, Reservation connection) {
+    private void send(WebhookDelivery delivery, Reservation connection) {
         if (isInFlight(delivery)) {
             // A new leader has delivered it again, and its key must wait for the first request.
             memory.release(connection);
@@ -154,20 +154,20 @@ public final class Dispatcher {
                 });
     }
 
-    private boolean isInFlight(Delivery delivery) {
+    private boolean isInFlight(WebhookDelivery delivery) {
         return inFlight.containsKey(delivery.record());
     }
 
-    private void finish(Delivery delivery, DeliveryPolicy.Request request, Attempt attempt) {
+    private void finish(WebhookDelivery delivery, DeliveryPolicy.Request request, Attempt attempt) {
         inFlight.remove(delivery.record());
-        Verdict verdict =
+        Settlement verdict =
                 policy.finish(
                         request,
                         attempt.outcome(),
                         attempt.retryAfterMs(),
                         ports.retries(),
                         ports.nowMs());
-        boolean isDelivered = attempt.outcome() == Outcome.DELIVERED;
+        boolean isDelivered = attempt.outcome() == AttemptOutcome.DELIVERED;
         boolean isRejected = verdict.action() == Action.REJECT;
         settle(delivery, verdict, isRejected ? attempt.problem() : null);
         hasFailedSlowly = !isDelivered && attempt.durationNs() >= SLOW_NS;
@@ -181,7 +181,7 @@ public final class Dispatcher {
     /**
      * A check may repeat only the last record: an earlier one could follow a later one of its key.
      */
-    private void retain(Delivery delivery) {
+    private void retain(WebhookDelivery delivery) {
         if (lastDelivered != null) {
             memory.release(lastDelivered.memory);
         }
@@ -190,7 +190,7 @@ public final class Dispatcher {
         lastDelivered = reserved == null ? null : new Retained(delivery.message(), reserved);
     }
 
-    private void settle(Delivery delivery, Verdict verdict, @Nullable String reason) {
+    private void settle(WebhookDelivery delivery, Settlement verdict, @Nullable String reason) {
         memory.release(delivery.memory());
         ports.settle(delivery.job(), verdict, reason);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id stays the same across the attempts of a record
  * @param record null for a test
  */
-public record Message(String id, @Nullable RecordId record, byte[] body) {
+public record Message(String id, @Nullable WebhookRecordId record, byte[] body) {
     public static Message test(String topic, UUID id, long nowMs) {
         var body = new JsonBytes(256).ascii("{\"test\":true,\"topic\":");
         body.string(topic).ascii(",\"partition\":-1,\"offset\":-1,\"timestamp\":");

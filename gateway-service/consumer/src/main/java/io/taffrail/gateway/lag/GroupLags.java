@@ -2,11 +2,11 @@ package io.taffrail.gateway.lag;
 
 import io.taffrail.gateway.lag.FirstUnread.Found;
 import io.taffrail.gateway.lag.FirstUnread.Range;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
@@ -36,8 +36,9 @@ public final class GroupLags {
 
     /**
      * The result of one measurement.
+     *
      * @param groups the lags of each group, by topic and partition; lags that could not be measured
-     * are omitted
+     *     are omitted
      * @param bounds the start and end offsets of all partitions
      */
     public record Round(Map<String, List<Lag>> groups, LogBounds bounds) {
@@ -46,8 +47,9 @@ public final class GroupLags {
          * The names of the groups that read an existing partition whose start or end offset is
          * unknown.
          */
-        public Set<String> partlyMeasured(Collection<GroupProgress> asked, MetadataImage image) {
-            return asked.stream()
+        public Set<String> partlyMeasured(
+                Collection<GroupProgress> requested, MetadataImage image) {
+            return requested.stream()
                     .filter(group -> !unavailable(group, image).isEmpty())
                     .map(GroupProgress::group)
                     .collect(Collectors.toSet());
@@ -67,21 +69,22 @@ public final class GroupLags {
     }
 
     /** All lags of a group, except those of deleted topics. Fails if any lag is unknown. */
-    public CompletableFuture<Answer<List<Lag>>> of(GroupProgress group) {
+    public CompletableFuture<CallResult<List<Lag>>> of(GroupProgress group) {
         return of(List.of(group), List.of(), FirstUnread.ALL)
                 .thenApply(round -> {
                     for (TopicPartition partition : group.partitions()) {
-                        Rejected objection = round.bounds().objection(partition);
-                        if (objection != null) {
-                            return Answer.refused(objection);
+                        Rejection rejection = round.bounds().rejection(partition);
+                        if (rejection != null) {
+                            return CallResult.failure(rejection);
                         }
                     }
-                    return Answer.of(round.groups().getOrDefault(group.group(), List.of()));
+                    return CallResult.of(round.groups().getOrDefault(group.group(), List.of()));
                 });
     }
 
     /**
      * The lags of many groups, as far as they can be measured.
+     *
      * @param others additional partitions whose start and end offsets are needed
      * @param readsMax how many records may be read for their timestamps
      */

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.lag;
 
-import io.taffrail.gateway.link.GroupDirectory.Description;
+import io.taffrail.gateway.link.GroupAdmin.Description;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Comparator;
@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The committed offsets of a group, and the partitions assigned to its members.
+ *
  * @param assigned may include partitions without a committed offset
  */
 public record GroupProgress(

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.lag;
 
 import io.taffrail.gateway.lag.GroupLags.Round;
-import io.taffrail.gateway.link.OwnGroups;
-import io.taffrail.gateway.link.OwnGroups.OwnGroup;
+import io.taffrail.gateway.link.LocalGroups;
+import io.taffrail.gateway.link.LocalGroups.LocalGroup;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
@@ -27,22 +27,26 @@ public final class LagRounds {
 
     private static final Logger LOG = LoggerFactory.getLogger(LagRounds.class);
 
-    private final OwnGroups own;
+    private final LocalGroups localGroups;
     private final GroupLags lags;
     private final Clock clock;
     private final LagLimits limits;
     private final LagSeries series;
-    private final AtomicBoolean isUnderWay = new AtomicBoolean();
-    private Map<Place, Long> times = new HashMap<>();
+    private final AtomicBoolean isInProgress = new AtomicBoolean();
+    private Map<GroupPartition, Long> times = new HashMap<>();
     private long beganNs;
     private boolean hasBegun;
-    private int turned;
+    private int rotation;
 
-    private record Place(String group, TopicPartition partition) {}
+    private record GroupPartition(String group, TopicPartition partition) {}
 
     public LagRounds(
-            OwnGroups own, GroupLags lags, Clock clock, LagLimits limits, LagSeries series) {
-        this.own = own;
+            LocalGroups localGroups,
+            GroupLags lags,
+            Clock clock,
+            LagLimits limits,
+            LagSeries series) {
+        this.localGroups = localGroups;
         this.lags = lags;
         this.clock = clock;
         this.limits = limits;
@@ -53,11 +57,11 @@ public final class LagRounds {
     public void tick() {
         boolean isTime =
                 !hasBegun || clock.nanoTime() - beganNs >= limits.intervalMs() * 1_000_000L;
-        if (isTime && isUnderWay.compareAndSet(false, true)) {
+        if (isTime && isInProgress.compareAndSet(false, true)) {
             hasBegun = true;
             beganNs = clock.nanoTime();
             round().whenComplete((_, failure) -> {
-                isUnderWay.set(false);
+                isInProgress.set(false);
                 if (failure != null) {
                     LOG.error("consumer lag could not be measured", failure);
                 }
@@ -66,39 +70,38 @@ public final class LagRounds {
     }
 
     private CompletableFuture<Void> round() {
-        return own.survey()
+        return localGroups
+                .survey()
                 .thenCompose(groups ->
-                        lags.of(inTurn(groups), List.of(), limits.readsMax())
+                        lags.of(rotated(groups), List.of(), limits.readsMax())
                                 // Not on the shared loop, since there may be many series.
                                 .thenAcceptAsync(round -> publish(groups, round)));
     }
 
     /** Rotates the groups between rounds, because the number of reads is limited. */
-    private List<GroupProgress> inTurn(List<OwnGroup> groups) {
+    private List<GroupProgress> rotated(List<LocalGroup> groups) {
         List<GroupProgress> progress = new ArrayList<>();
-        for (OwnGroup group : groups) {
+        for (LocalGroup group : groups) {
             progress.add(new GroupProgress(group.group(), group.committed(), group.assigned()));
         }
-        turned = progress.isEmpty() ? 0 : (turned + progress.size() / 3 + 1) % progress.size();
-        Collections.rotate(progress, turned);
+        rotation = progress.isEmpty() ? 0 : (rotation + progress.size() / 3 + 1) % progress.size();
+        Collections.rotate(progress, rotation);
         return progress;
     }
 
-    private void publish(List<OwnGroup> groups, Round round) {
-        Map<Place, Long> known = new HashMap<>();
+    private void publish(List<LocalGroup> groups, Round round) {
+        Map<GroupPartition, Long> known = new HashMap<>();
         Map<String, List<Lag>> ofGroups = new HashMap<>();
-        for (OwnGroup group : groups) {
+        for (LocalGroup group : groups) {
             List<Lag> measured = new ArrayList<>();
             for (Lag lag : round.groups().getOrDefault(group.group(), List.of())) {
-                var place = new Place(group.group(), lag.partition());
+                var key = new GroupPartition(group.group(), lag.partition());
                 // A gap would restart the timers of Prometheus alerts. The earlier age can only
                 // overstate the lag.
                 Lag timed =
-                        lag.isUnmeasured()
-                                ? lag.startingAt(lag.nextOffset(), times.get(place))
-                                : lag;
+                        lag.isUnmeasured() ? lag.startingAt(lag.nextOffset(), times.get(key)) : lag;
                 if (timed.firstUnreadMs() != null) {
-                    known.put(place, timed.firstUnreadMs());
+                    known.put(key, timed.firstUnreadMs());
                 }
                 measured.add(timed);
             }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.lag;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import io.taffrail.gateway.link.OwnGroups.OwnGroup;
+import io.taffrail.gateway.link.LocalGroups.LocalGroup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,37 +37,38 @@ public final class LagSeries {
     /**
      * Publishes one round, and removes the series that it does not include. One caller at a time.
      */
-    void publish(List<OwnGroup> groups, Map<String, List<Lag>> lags, long nowMs) {
+    void publish(List<LocalGroup> groups, Map<String, List<Lag>> lags, long nowMs) {
         int partitions = lags.values().stream().mapToInt(List::size).sum();
-        boolean isEach = partitions <= partitionsMax;
-        List<OwnGroup> measured =
+        boolean isPerPartition = partitions <= partitionsMax;
+        List<LocalGroup> measured =
                 groups.stream()
-                        .sorted(Comparator.comparing(OwnGroup::group))
+                        .sorted(Comparator.comparing(LocalGroup::group))
                         .limit(partitionsMax)
                         .toList();
-        warn(isEach, measured.size() == groups.size());
+        warn(isPerPartition, measured.size() == groups.size());
         table.begin();
-        for (OwnGroup group : measured) {
-            about(group);
+        for (LocalGroup group : measured) {
+            publishGroup(group);
             byTopic(lags.getOrDefault(group.group(), List.of()))
-                    .forEach((topic, ofTopic) -> about(group, topic, ofTopic, isEach, nowMs));
+                    .forEach((topic, ofTopic) ->
+                            publishGroup(group, topic, ofTopic, isPerPartition, nowMs));
         }
         table.end();
     }
 
-    private void warn(boolean isEach, boolean areAllGroups) {
-        boolean isCut = !isEach || !areAllGroups;
-        if (isCut && !hasWarned) {
+    private void warn(boolean isPerPartition, boolean areAllGroups) {
+        boolean isTruncated = !isPerPartition || !areAllGroups;
+        if (isTruncated && !hasWarned) {
             LOG.warn(
                     "the number of partitions or groups exceeds lag-partitions-max {}: lag metrics are"
                             + " aggregated by topic and cover only the first {} groups; increase the limit for more detail",
                     partitionsMax,
                     partitionsMax);
         }
-        hasWarned = isCut;
+        hasWarned = isTruncated;
     }
 
-    private void about(OwnGroup group) {
+    private void publishGroup(LocalGroup group) {
         Tags ours = Tags.of("group", group.group());
         table.gauge("taffrail.group.members", "Members of the group", ours, group.members());
         table.counter(
@@ -79,33 +80,34 @@ public final class LagSeries {
                 group.members());
     }
 
-    private void about(OwnGroup group, String topic, List<Lag> lags, boolean isEach, long nowMs) {
-        if (isEach) {
+    private void publishGroup(
+            LocalGroup group, String topic, List<Lag> lags, boolean isPerPartition, long nowMs) {
+        if (isPerPartition) {
             for (Lag lag : lags) {
                 String partition = Integer.toString(lag.partition().partition());
-                ours(group, topic, partition, lag.records(), lag.seconds(nowMs));
-                exporters(group, topic, partition, lag);
+                publishTaffrailSeries(group, topic, partition, lag.records(), lag.seconds(nowMs));
+                publishExporterSeries(group, topic, partition, lag);
             }
         }
         // A total without the unavailable partitions would look like a recovery.
         if (lags.size() < partitionCount(group, topic)) {
             return;
         }
-        if (!isEach) {
-            ours(group, topic, ALL, records(lags), Lag.longest(lags, true, nowMs));
+        if (!isPerPartition) {
+            publishTaffrailSeries(group, topic, ALL, records(lags), Lag.longest(lags, true, nowMs));
         }
         sums(group, topic, lags);
     }
 
-    private static long partitionCount(OwnGroup group, String topic) {
+    private static long partitionCount(LocalGroup group, String topic) {
         return Stream.concat(group.committed().keySet().stream(), group.assigned().stream())
                 .filter(partition -> partition.topic().equals(topic))
                 .distinct()
                 .count();
     }
 
-    private void ours(
-            OwnGroup group,
+    private void publishTaffrailSeries(
+            LocalGroup group,
             String topic,
             String partition,
             long records,
@@ -125,7 +127,7 @@ public final class LagSeries {
         }
     }
 
-    private void exporters(OwnGroup group, String topic, String partition, Lag lag) {
+    private void publishExporterSeries(LocalGroup group, String topic, String partition, Lag lag) {
         if (lag.committed() == null) {
             return;
         }
@@ -142,7 +144,7 @@ public final class LagSeries {
                 lag.records());
     }
 
-    private void sums(OwnGroup group, String topic, List<Lag> lags) {
+    private void sums(LocalGroup group, String topic, List<Lag> lags) {
         List<Lag> committed = lags.stream().filter(lag -> lag.committed() != null).toList();
         if (committed.isEmpty()) {
             return;

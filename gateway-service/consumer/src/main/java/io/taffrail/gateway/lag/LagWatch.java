@@ -1,12 +1,12 @@
 package io.taffrail.gateway.lag;
 
-import io.taffrail.gateway.lag.LagWatcher.Seen;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.link.GroupDirectory;
-import io.taffrail.gateway.link.GroupDirectory.Listed;
-import io.taffrail.gateway.link.GroupDirectory.Standing;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.lag.LagWatcher.Update;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
+import io.taffrail.gateway.link.GroupAdmin.Listed;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,24 +35,24 @@ public final class LagWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(LagWatch.class);
 
-    private final GroupDirectory directory;
+    private final GroupAdmin directory;
     private final GroupLags lags;
     private final Clock clock;
     private final int readsMax;
     private final Set<LagWatcher> watchers = ConcurrentHashMap.newKeySet();
     // The number of watchers of each group that is watched by name.
     private final Map<String, Integer> named = new HashMap<>();
-    private final AtomicBoolean isUnderWay = new AtomicBoolean();
+    private final AtomicBoolean isInProgress = new AtomicBoolean();
 
     /**
      * The result of one round. {@code groups} has a status or an error for each requested group.
      */
     private record Found(
-            Map<String, Answer<Standing>> groups,
+            Map<String, CallResult<GroupStatus>> groups,
             Map<String, WatchedGroup> watched,
-            @Nullable Rejected ofAll) {}
+            @Nullable Rejection listError) {}
 
-    public LagWatch(GroupDirectory directory, GroupLags lags, Clock clock, int readsMax) {
+    public LagWatch(GroupAdmin directory, GroupLags lags, Clock clock, int readsMax) {
         this.directory = directory;
         this.lags = lags;
         this.clock = clock;
@@ -61,14 +61,15 @@ public final class LagWatch {
 
     /**
      * Starts a watch that lasts until it is closed. Its first round starts at once.
+     *
      * @param group null for all groups
      */
     public LagWatcher watch(@Nullable String group) {
         var watcher = new LagWatcher(group, this::forget);
         if (group != null && !hasRoomFor(group)) {
             watcher.offer(
-                    new Seen.Nothing(
-                            new Rejected(
+                    new Update.Nothing(
+                            new Rejection(
                                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                                     "this gateway has reached its limit of "
                                             + GROUPS_MAX
@@ -106,10 +107,10 @@ public final class LagWatch {
     }
 
     private void begin(List<LagWatcher> served) {
-        if (!served.isEmpty() && isUnderWay.compareAndSet(false, true)) {
+        if (!served.isEmpty() && isInProgress.compareAndSet(false, true)) {
             round(served)
                     .whenComplete((_, failure) -> {
-                        isUnderWay.set(false);
+                        isInProgress.set(false);
                         if (failure != null) {
                             LOG.error("the lag of watched groups could not be measured", failure);
                         } else {
@@ -135,29 +136,28 @@ public final class LagWatch {
                 names.add(group);
             }
         }
-        CompletableFuture<Answer<List<Listed>>> listed =
+        CompletableFuture<CallResult<List<Listed>>> listed =
                 isForAll
                         ? directory.list()
-                        : CompletableFuture.completedFuture(Answer.of(List.of()));
-        return listed.thenCompose(answer -> measure(names, answer))
-                .thenAcceptAsync(found -> served.forEach(watcher -> tell(watcher, found)));
+                        : CompletableFuture.completedFuture(CallResult.of(List.of()));
+        return listed.thenCompose(response -> measure(names, response))
+                .thenAcceptAsync(found -> served.forEach(watcher -> notifyWatcher(watcher, found)));
     }
 
-    private CompletableFuture<Found> measure(Set<String> names, Answer<List<Listed>> listed) {
-        Rejected ofAll = objection(listed);
-        Set<String> asked = new TreeSet<>(names);
-        if (ofAll == null && listed instanceof Answer.Given<List<Listed>> given) {
-            given.value().forEach(group -> asked.add(group.group()));
+    private CompletableFuture<Found> measure(Set<String> names, CallResult<List<Listed>> listed) {
+        Rejection listError = rejection(listed);
+        Set<String> requested = new TreeSet<>(names);
+        if (listError == null && listed instanceof CallResult.Success<List<Listed>> given) {
+            given.value().forEach(group -> requested.add(group.group()));
         }
         return directory
-                .standings(asked)
-                .thenCompose(standings -> {
+                .statuses(requested)
+                .thenCompose(statuses -> {
                     List<GroupProgress> progress = new ArrayList<>();
-                    standings
-                            .values()
+                    statuses.values()
                             .forEach(each -> {
-                                if (each instanceof Answer.Given<Standing> given) {
-                                    Standing group = given.value();
+                                if (each instanceof CallResult.Success<GroupStatus> given) {
+                                    GroupStatus group = given.value();
                                     progress.add(
                                             GroupProgress.of(
                                                     group.description(), group.committed()));
@@ -165,17 +165,17 @@ public final class LagWatch {
                             });
                     return lags.of(progress, List.of(), readsMax)
                             .thenApply(round ->
-                                    new Found(standings, watched(standings, round), ofAll));
+                                    new Found(statuses, watched(statuses, round), listError));
                 });
     }
 
-    private static @Nullable Rejected objection(Answer<List<Listed>> listed) {
+    private static @Nullable Rejection rejection(CallResult<List<Listed>> listed) {
         return switch (listed) {
-            case Answer.Refused<List<Listed>> refused -> refused.rejected();
-            case Answer.Given<List<Listed>> given ->
+            case CallResult.Failure<List<Listed>> rejected -> rejected.rejected();
+            case CallResult.Success<List<Listed>> given ->
                     given.value().size() <= GROUPS_MAX
                             ? null
-                            : new Rejected(
+                            : new Rejection(
                                     ErrorCode.INVALID_REQUEST,
                                     "there are "
                                             + given.value().size()
@@ -186,17 +186,17 @@ public final class LagWatch {
     }
 
     private Map<String, WatchedGroup> watched(
-            Map<String, Answer<Standing>> standings, GroupLags.Round round) {
+            Map<String, CallResult<GroupStatus>> statuses, GroupLags.Round round) {
         Map<String, WatchedGroup> watched = new HashMap<>();
         long nowMs = clock.nowMs();
-        standings.forEach((name, answer) -> {
-            if (answer instanceof Answer.Given<Standing> given) {
+        statuses.forEach((name, response) -> {
+            if (response instanceof CallResult.Success<GroupStatus> given) {
                 var description = given.value().description();
                 boolean isComplete =
                         GroupProgress.of(description, given.value().committed())
                                 .partitions()
                                 .stream()
-                                .allMatch(each -> round.bounds().objection(each) == null);
+                                .allMatch(each -> round.bounds().rejection(each) == null);
                 watched.put(
                         name,
                         new WatchedGroup(
@@ -211,48 +211,49 @@ public final class LagWatch {
         return watched;
     }
 
-    private static void tell(LagWatcher watcher, Found found) {
+    private static void notifyWatcher(LagWatcher watcher, Found found) {
         String group = watcher.group();
         if (group == null) {
-            tellAll(watcher, found);
+            notifyWatcherOfAll(watcher, found);
             return;
         }
         WatchedGroup watched = found.watched().get(group);
-        Answer<Standing> answer = found.groups().get(group);
-        if (answer instanceof Answer.Refused<Standing> refused) {
-            refuse(watcher, refused.rejected(), isGone(refused));
+        CallResult<GroupStatus> response = found.groups().get(group);
+        if (response instanceof CallResult.Failure<GroupStatus> rejected) {
+            reject(watcher, rejected.rejected(), isGone(rejected));
         } else if (watched != null) {
-            watcher.offer(new Seen.Groups(Map.of(group, watched), Set.of()));
+            watcher.offer(new Update.Groups(Map.of(group, watched), Set.of()));
         }
     }
 
-    private static boolean isGone(Answer.Refused<Standing> refused) {
-        return refused.rejected().reason() == ErrorCode.GROUP_ID_NOT_FOUND;
+    private static boolean isGone(CallResult.Failure<GroupStatus> rejected) {
+        return rejected.rejected().reason() == ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
     /**
      * A transient coordinator error is retried in the next round, unless the watcher has never had
      * a result.
      */
-    private static void refuse(LagWatcher watcher, Rejected why, boolean isFinal) {
+    private static void reject(LagWatcher watcher, Rejection why, boolean isFinal) {
         if (isFinal || !watcher.wasServed()) {
-            watcher.offer(new Seen.Nothing(why));
+            watcher.offer(new Update.Nothing(why));
         }
     }
 
-    private static void tellAll(LagWatcher watcher, Found found) {
-        Rejected objection = found.ofAll();
-        if (objection != null) {
-            refuse(watcher, objection, objection.reason() == ErrorCode.INVALID_REQUEST);
+    private static void notifyWatcherOfAll(LagWatcher watcher, Found found) {
+        Rejection rejection = found.listError();
+        if (rejection != null) {
+            reject(watcher, rejection, rejection.reason() == ErrorCode.INVALID_REQUEST);
             return;
         }
-        Set<String> silent = new TreeSet<>();
+        Set<String> unavailable = new TreeSet<>();
         found.groups()
-                .forEach((name, answer) -> {
-                    if (answer instanceof Answer.Refused<Standing> refused && !isGone(refused)) {
-                        silent.add(name);
+                .forEach((name, response) -> {
+                    if (response instanceof CallResult.Failure<GroupStatus> rejected
+                            && !isGone(rejected)) {
+                        unavailable.add(name);
                     }
                 });
-        watcher.offer(new Seen.Groups(new TreeMap<>(found.watched()), silent));
+        watcher.offer(new Update.Groups(new TreeMap<>(found.watched()), unavailable));
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.lag;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,21 +14,23 @@ public final class LagWatcher implements AutoCloseable {
 
     private final @Nullable String group;
     private final Consumer<LagWatcher> onClose;
-    private @Nullable Seen newest;
+    private @Nullable Update newest;
     private boolean wasServed;
     private boolean isClosed;
 
     /** The result of a round. */
-    public sealed interface Seen {
+    public sealed interface Update {
 
         /**
          * Groups by name.
-         * @param silent existing groups whose coordinator did not respond
+         *
+         * @param unavailable existing groups whose coordinator did not respond
          */
-        record Groups(Map<String, WatchedGroup> groups, Set<String> silent) implements Seen {}
+        record Groups(Map<String, WatchedGroup> groups, Set<String> unavailable)
+                implements Update {}
 
         /** The watch has ended with an error. */
-        record Nothing(Rejected why) implements Seen {}
+        record Nothing(Rejection why) implements Update {}
     }
 
     LagWatcher(@Nullable String group, Consumer<LagWatcher> onClose) {
@@ -43,19 +45,20 @@ public final class LagWatcher implements AutoCloseable {
 
     /**
      * Waits for a result that is newer than the previous one.
+     *
      * @return null if the watch has ended
      */
-    public synchronized @Nullable Seen take() throws InterruptedException {
+    public synchronized @Nullable Update take() throws InterruptedException {
         while (newest == null && !isClosed) {
             wait();
         }
-        Seen seen = isClosed ? null : newest;
+        Update update = isClosed ? null : newest;
         newest = null;
-        return seen;
+        return update;
     }
 
-    synchronized void offer(Seen seen) {
-        newest = seen;
+    synchronized void offer(Update update) {
+        newest = update;
         wasServed = true;
         notifyAll();
     }

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.lag;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** The start and end offsets of some partitions, as reported by their leaders. */
 public final class LogBounds {
 
-    private final Map<TopicPartition, Answer<Long>> starts;
-    private final Map<TopicPartition, Answer<Long>> ends;
+    private final Map<TopicPartition, CallResult<Long>> starts;
+    private final Map<TopicPartition, CallResult<Long>> ends;
 
     private LogBounds(
-            Map<TopicPartition, Answer<Long>> starts, Map<TopicPartition, Answer<Long>> ends) {
+            Map<TopicPartition, CallResult<Long>> starts,
+            Map<TopicPartition, CallResult<Long>> ends) {
         this.starts = starts;
         this.ends = ends;
     }
@@ -40,19 +41,19 @@ public final class LogBounds {
     }
 
     /** Why an offset is unknown; null if both are known or the partition no longer exists. */
-    public @Nullable Rejected objection(TopicPartition partition) {
-        Rejected ofStart = refusal(starts.get(partition));
-        return ofStart != null ? ofStart : refusal(ends.get(partition));
+    public @Nullable Rejection rejection(TopicPartition partition) {
+        Rejection ofStart = errorOf(starts.get(partition));
+        return ofStart != null ? ofStart : errorOf(ends.get(partition));
     }
 
-    private static @Nullable Long value(@Nullable Answer<Long> answer) {
-        return answer instanceof Answer.Given<Long> given ? given.value() : null;
+    private static @Nullable Long value(@Nullable CallResult<Long> response) {
+        return response instanceof CallResult.Success<Long> given ? given.value() : null;
     }
 
-    private static @Nullable Rejected refusal(@Nullable Answer<Long> answer) {
-        if (answer instanceof Answer.Refused<Long> refused) {
-            boolean isGone = refused.rejected().reason() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-            return isGone ? null : refused.rejected();
+    private static @Nullable Rejection errorOf(@Nullable CallResult<Long> response) {
+        if (response instanceof CallResult.Failure<Long> rejected) {
+            boolean isGone = rejected.rejected().reason() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+            return isGone ? null : rejected.rejected();
         }
         return null;
     }

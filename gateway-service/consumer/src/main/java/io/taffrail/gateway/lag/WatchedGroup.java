@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One group as its watchers see it.
+ *
  * @param state Kafka's state name
  * @param isComplete false if the lags omit an unavailable partition
  * @param nowMs the time of the measurement, in epoch milliseconds

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Read;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import io.taffrail.schema.format.LargeRecordTurn;
+import io.taffrail.schema.format.LargeRecordLock;
 import java.nio.ByteBuffer;
 
 /**
@@ -28,7 +28,7 @@ final class BatchSearch implements AutoCloseable {
     }
 
     private RecordMatcher matcher;
-    private final LargeRecordTurn turn = new LargeRecordTurn();
+    private final LargeRecordLock turn = new LargeRecordLock();
     private BatchReader reader = Read.newReader();
 
     /** Everything before this offset has been searched. */
@@ -45,18 +45,19 @@ final class BatchSearch implements AutoCloseable {
 
     /**
      * Searches the records from {@code from} to {@code to}, exclusive.
+     *
      * @return the next offset to search: after the last match if that ended the search, or at a
-     * corrupt batch that follows the first record
+     *     corrupt batch that follows the first record
      * @throws CorruptBatchException if nothing was searched before the corrupt batch
      */
     long search(ByteBuffer batches, long from, long to, Match match) throws CorruptBatchException {
         var header = new BatchHeader();
         next = from;
         int at = batches.position();
-        boolean goesOn = true;
+        boolean continues = true;
         try (turn) {
-            while (goesOn && next < to && header.wrapIfWhole(batches, at)) {
-                goesOn = searchBatch(header, batches, at, from, to, match);
+            while (continues && next < to && header.wrapIfComplete(batches, at)) {
+                continues = searchBatch(header, batches, at, from, to, match);
                 at += header.sizeInBytes();
             }
         } catch (CorruptBatchException e) {
@@ -81,7 +82,7 @@ final class BatchSearch implements AutoCloseable {
             reader.open(batches, at);
             boolean isWanted = mayMatch();
             boolean hasMore = true;
-            while (hasMore && reader.next(turn::takeFor)) {
+            while (hasMore && reader.next(turn::acquireFor)) {
                 if (!isWanted) {
                     isWanted = matcher.isEncoded(reader);
                     if (!isWanted && reader.valueLength() >= 0) {
@@ -91,9 +92,9 @@ final class BatchSearch implements AutoCloseable {
                 long offset = reader.offset();
                 hasMore = offset < to;
                 if (hasMore && offset >= from && matcher.matches(reader)) {
-                    boolean goesOn = match.found(reader);
+                    boolean continues = match.found(reader);
                     next = offset + 1;
-                    if (!goesOn) {
+                    if (!continues) {
                         return false;
                     }
                 }
@@ -113,7 +114,7 @@ final class BatchSearch implements AutoCloseable {
     }
 
     /** Releases the memory of decompressed records. */
-    void letGo() {
+    void releaseMemory() {
         reader.close();
         reader = Read.newReader();
     }

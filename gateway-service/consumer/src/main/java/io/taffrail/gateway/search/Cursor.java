@@ -49,8 +49,8 @@ final class Cursor {
         return isFailing;
     }
 
-    void answered(boolean isRefusal) {
-        isFailing = isRefusal;
+    void setFailing(boolean hasFailed) {
+        isFailing = hasFailed;
     }
 
     void fetchedUpTo(long offset) {

@@ -3,7 +3,7 @@ package io.taffrail.gateway.search;
 import io.taffrail.gateway.filter.KeyBytes;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
@@ -76,7 +76,7 @@ public final class KeyPartitions {
 
     private boolean mayHaveSchema(TopicImage topic) {
         return !(schemas.latest(TopicSubjects.of(topic.name()).key())
-                        instanceof Answer.Given<Optional<KnownSchema>>(var schema)
+                        instanceof CallResult.Success<Optional<KnownSchema>>(var schema)
                 && schema.isEmpty());
     }
 
@@ -87,11 +87,11 @@ public final class KeyPartitions {
         var query =
                 new HistoryQuery(
                         Long.MAX_VALUE, -1, LINES_MAX, KINDS, topic.name(), 0, Long.MAX_VALUE);
-        Answer<List<HistoryLine>> answer =
+        CallResult<List<HistoryLine>> response =
                 history.lines(query)
-                        .completeOnTimeout(Answer.of(List.of()), WAIT_MS, TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(CallResult.of(List.of()), WAIT_MS, TimeUnit.MILLISECONDS)
                         .join();
-        return answer instanceof Answer.Given<List<HistoryLine>>(List<HistoryLine> lines)
+        return response instanceof CallResult.Success<List<HistoryLine>>(List<HistoryLine> lines)
                 ? counts(topic, lines)
                 : null;
     }
@@ -99,6 +99,7 @@ public final class KeyPartitions {
     /**
      * The partition counts that the topic has had since its creation, or null if the history is
      * incomplete.
+     *
      * @param lines newest first; includes topics whose names contain this topic's name
      */
     static @Nullable Set<Integer> counts(TopicImage topic, List<HistoryLine> lines) {
@@ -108,26 +109,26 @@ public final class KeyPartitions {
             if (!line.resourceName().equals(topic.name())) {
                 continue;
             }
-            if (count == null || !count.equals(fact(line.afterJson(), "partitions"))) {
+            if (count == null || !count.equals(field(line.afterJson(), "partitions"))) {
                 return null;
             }
             counts.add(Integer.valueOf(count));
             if (line.kind().equals("TOPIC_CREATED")) {
-                boolean isSame = topic.id().toString().equals(fact(line.afterJson(), "topicId"));
+                boolean isSame = topic.id().toString().equals(field(line.afterJson(), "topicId"));
                 return isSame ? counts : null;
             }
-            count = fact(line.beforeJson(), "partitions");
+            count = field(line.beforeJson(), "partitions");
         }
         return null;
     }
 
-    private static @Nullable String fact(@Nullable String json, String name) {
+    private static @Nullable String field(@Nullable String json, String name) {
         byte[] bytes = json == null ? new byte[0] : json.getBytes(StandardCharsets.UTF_8);
         if (JsonObject.isObject(bytes, 0, bytes.length)) {
-            var members = new JsonObject(bytes, 0, bytes.length);
-            while (members.next()) {
-                if (members.name().equals(name)) {
-                    return members.text();
+            var fields = new JsonObject(bytes, 0, bytes.length);
+            while (fields.next()) {
+                if (fields.name().equals(name)) {
+                    return fields.text();
                 }
             }
         }

@@ -29,11 +29,11 @@ final class ReadAhead {
     private final PartitionReader reader;
     private final MemoryBudget memory;
     private final Deque<Cursor> idle = new ArrayDeque<>();
-    private final Deque<Chunk> underWay = new ArrayDeque<>();
+    private final Deque<Chunk> inFlight = new ArrayDeque<>();
     private int aheadMax = AHEAD_MAX;
 
     /** A fetch, and the memory that it holds until it is closed. */
-    record Chunk(Cursor cursor, CompletableFuture<Read> answer, ReservedMemory memory)
+    record Chunk(Cursor cursor, CompletableFuture<Read> result, ReservedMemory memory)
             implements AutoCloseable {
 
         void holds(int bytes) {
@@ -52,21 +52,21 @@ final class ReadAhead {
         idle.addAll(cursors);
     }
 
-    /** Returns the oldest fetch. Its cursor is fetched again after {@link #goOn}. */
+    /** Returns the oldest fetch. Its cursor is fetched again after {@link #requeue}. */
     Chunk next() throws InterruptedException {
-        if (underWay.isEmpty()) {
-            fetch(memory.takeToGoOn((long) HEAP_PER_FETCHED_BYTE * FETCH_BYTES));
+        if (inFlight.isEmpty()) {
+            fetch(memory.takeInProgress((long) HEAP_PER_FETCHED_BYTE * FETCH_BYTES));
         }
-        return underWay.remove();
+        return inFlight.remove();
     }
 
     /** Requeues the cursor, and starts the next fetches. */
-    void goOn(Cursor cursor) {
+    void requeue(Cursor cursor) {
         if (!cursor.isFetched()) {
             idle.addFirst(cursor);
         }
-        while (underWay.size() < aheadMax && !isStuck()) {
-            ReservedMemory free = memory.takeAtOnce((long) HEAP_PER_FETCHED_BYTE * FETCH_BYTES);
+        while (inFlight.size() < aheadMax && !isStuck()) {
+            ReservedMemory free = memory.tryTake((long) HEAP_PER_FETCHED_BYTE * FETCH_BYTES);
             if (free == null) {
                 break;
             }
@@ -84,7 +84,7 @@ final class ReadAhead {
 
     private void fetch(ReservedMemory room) {
         Cursor cursor = idle.remove();
-        underWay.add(
+        inFlight.add(
                 new Chunk(
                         cursor,
                         new ReadCursor(reader, cursor.partition(), cursor.fetchOffset())
@@ -96,13 +96,14 @@ final class ReadAhead {
     /**
      * Discards the prefetched chunks, and releases their memory as each fetch completes. The next
      * fetches start at the search's position.
+     *
      * @param cursors in fetch order
      */
-    void letGo(Collection<Cursor> cursors) {
-        for (Chunk chunk : underWay) {
-            var _ = chunk.answer().whenComplete((_, _) -> chunk.close());
+    void discard(Collection<Cursor> cursors) {
+        for (Chunk chunk : inFlight) {
+            var _ = chunk.result().whenComplete((_, _) -> chunk.close());
         }
-        underWay.clear();
+        inFlight.clear();
         idle.clear();
         for (Cursor cursor : cursors) {
             cursor.fetchedUpTo(cursor.position());

@@ -1,14 +1,14 @@
 package io.taffrail.gateway.search;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.search.ReadAhead.Chunk;
 import io.taffrail.gateway.stream.TablePart;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -109,95 +109,95 @@ public final class Search implements AutoCloseable {
     /**
      * Releases the memory of prefetched and decompressed data. Call it before waiting for a client.
      */
-    public void letGo() {
-        ahead.letGo(cursors);
-        batches.letGo();
+    public void releaseMemory() {
+        ahead.discard(cursors);
+        batches.releaseMemory();
     }
 
     /**
      * Searches the next chunk of the log.
+     *
      * @return the error that stops the search, or null
      */
-    public @Nullable Rejected step(Findings findings) throws InterruptedException {
-        Rejected failure = searchNext(findings);
+    public @Nullable Rejection step(MatchSink matches) throws InterruptedException {
+        Rejection failure = searchNext(matches);
         return failure == null && snapshot != null && !snapshot.isIntact()
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.LEADER_NOT_AVAILABLE,
                         "the listing may be incomplete, because the gateway has no memory for the keys that changed"
                                 + " during it, or a log was truncated: retry")
                 : failure;
     }
 
-    private @Nullable Rejected searchNext(Findings findings) throws InterruptedException {
+    private @Nullable Rejection searchNext(MatchSink matches) throws InterruptedException {
         try (Chunk chunk = ahead.next()) {
             Cursor cursor = chunk.cursor();
-            return switch (chunk.answer().join()) {
+            return switch (chunk.result().join()) {
                 case Read.Records read -> {
                     chunk.holds(read.fetched().batches().remaining());
-                    yield search(cursor, read.fetched(), read.nextOffset(), findings);
+                    yield search(cursor, read.fetched(), read.nextOffset(), matches);
                 }
                 // The end of the range came from a leader, so the log reaches it.
                 case Read.CaughtUp _ ->
-                        tryAgain(
+                        retry(
                                 cursor,
-                                new Rejected(
+                                new Rejection(
                                         ErrorCode.OFFSET_NOT_AVAILABLE,
                                         "the leader of "
                                                 + cursor.partition()
                                                 + " cannot serve offset "
                                                 + cursor.position()
                                                 + " yet: retry"));
-                case Read.NotAvailable(Rejected why) -> tryAgain(cursor, why);
+                case Read.NotAvailable(Rejection why) -> retry(cursor, why);
                 // The log was truncated below the position.
                 case Read.OutOfRange _ -> {
                     moveTo(cursor, cursor.end());
                     yield null;
                 }
-                case Read.Failed(Rejected why) ->
-                        why.reason() == ErrorCode.CORRUPT_MESSAGE && leaveForLast(cursor)
-                                ? null
-                                : why;
+                case Read.Failed(Rejection why) ->
+                        why.reason() == ErrorCode.CORRUPT_MESSAGE && postpone(cursor) ? null : why;
             };
         }
     }
 
-    private @Nullable Rejected search(
-            Cursor cursor, Fetched fetched, long fetchedTo, Findings findings) {
+    private @Nullable Rejection search(
+            Cursor cursor, Fetched fetched, long fetchedTo, MatchSink matches) {
         if (!fetched.batches().hasRemaining()) {
             moveTo(cursor, fetchedTo);
             return null;
         }
         failedAttempts = 0;
-        cursor.answered(false);
+        cursor.setFailing(false);
         cursor.fetchedUpTo(fetchedTo);
-        ahead.goOn(cursor);
-        Answer<Long> searchedTo = searches.inTurn(() -> match(cursor, fetched.batches(), findings));
+        ahead.requeue(cursor);
+        CallResult<Long> searchedTo =
+                searches.runOnPool(() -> match(cursor, fetched.batches(), matches));
         switch (searchedTo) {
-            case Answer.Given<Long>(Long next) -> {
+            case CallResult.Success<Long>(Long next) -> {
                 bytes += fetched.batches().remaining();
                 records += cursor.searchedUpTo(next);
                 if (next < Math.min(fetchedTo, cursor.end())) {
-                    letGo();
+                    releaseMemory();
                 }
                 return null;
             }
-            case Answer.Refused<Long>(Rejected rejected) -> {
-                return leaveForLast(cursor)
+            case CallResult.Failure<Long>(Rejection rejected) -> {
+                return postpone(cursor)
                         ? null
-                        : new Rejected(
+                        : new Rejection(
                                 rejected.reason(), cursor.partition() + ": " + rejected.message());
             }
         }
     }
 
-    private Answer<Long> match(Cursor cursor, ByteBuffer fetched, Findings findings) {
+    private CallResult<Long> match(Cursor cursor, ByteBuffer fetched, MatchSink matches) {
         long foundBefore = found;
         if (!matchedTopic.equals(cursor.partition().topic())) {
             matchedTopic = cursor.partition().topic();
             batches.use(plan.filter().matcher(searches.schemas(), matchedTopic));
         }
         try {
-            return Answer.of(
+            return CallResult.of(
                     batches.search(
                             fetched,
                             cursor.position(),
@@ -207,13 +207,13 @@ public final class Search implements AutoCloseable {
                                     return true;
                                 }
                                 if (found == foundBefore) {
-                                    findings.begin(cursor.partition(), positions());
+                                    matches.begin(cursor.partition(), positions());
                                 }
                                 found++;
-                                return findings.add(record) && found < plan.limit();
+                                return matches.add(record) && found < plan.limit();
                             }));
         } catch (CorruptBatchException e) {
-            return Answer.refused(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+            return CallResult.failure(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -228,13 +228,13 @@ public final class Search implements AutoCloseable {
 
     private void moveTo(Cursor cursor, long offset) {
         failedAttempts = 0;
-        cursor.answered(false);
+        cursor.setFailing(false);
         records += cursor.searchedUpTo(offset);
-        letGo();
+        releaseMemory();
     }
 
-    private @Nullable Rejected tryAgain(Cursor cursor, Rejected why) {
-        if (leaveForLast(cursor)) {
+    private @Nullable Rejection retry(Cursor cursor, Rejection why) {
+        if (postpone(cursor)) {
             return null;
         }
         if (++failedAttempts > ATTEMPTS_MAX) {
@@ -246,13 +246,14 @@ public final class Search implements AutoCloseable {
 
     /**
      * Moves the partition to the end of the fetch order.
+     *
      * @return whether another partition can be searched now
      */
-    private boolean leaveForLast(Cursor cursor) {
-        cursor.answered(true);
+    private boolean postpone(Cursor cursor) {
+        cursor.setFailing(true);
         cursors.remove(cursor);
         cursors.add(cursor);
-        letGo();
+        releaseMemory();
         return !ahead.isStuck();
     }
 
@@ -261,7 +262,7 @@ public final class Search implements AutoCloseable {
         if (snapshot != null) {
             snapshot.close();
         }
-        letGo();
+        releaseMemory();
         batches.close();
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 
 /**
  * What to search.
+ *
  * @param from the first offset of each partition
  * @param ends the exclusive end offset of each partition
  * @param filter the conditions that records must meet
@@ -16,7 +17,7 @@ import java.util.Map;
  * @param bytesMax the approximate maximum number of log bytes to read
  * @param isolation the isolation level
  * @param tables the tables of one topic, to find only the latest record of each key. They replace
- * the ends
+ *     the ends
  */
 public record SearchPlan(
         ResumeToken from,

@@ -6,6 +6,7 @@ import io.taffrail.gateway.stream.ResumeToken;
 
 /**
  * The progress of a search.
+ *
  * @param records how many offsets it has passed, of {@code total}
  * @param bytes how much of the log it has read
  * @param found how many records matched

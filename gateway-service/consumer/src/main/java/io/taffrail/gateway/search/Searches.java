@@ -26,12 +26,12 @@ public final class Searches {
     private final PartitionReader reader;
     private final KnownSchemas schemas;
     private final MemoryBudget memory;
-    private final Semaphore places = new Semaphore(COUNT_MAX);
+    private final Semaphore permits = new Semaphore(COUNT_MAX);
     private final ThreadPoolExecutor threads;
 
     /** The permit of one search, held until it is closed. */
     @FunctionalInterface
-    public interface Place extends AutoCloseable {
+    public interface Permit extends AutoCloseable {
         @Override
         void close();
     }
@@ -57,12 +57,12 @@ public final class Searches {
     }
 
     /** Acquires a permit for a search, or returns null if the limit is reached. */
-    public @Nullable Place enter() {
-        if (!places.tryAcquire()) {
+    public @Nullable Permit tryAcquire() {
+        if (!permits.tryAcquire()) {
             return null;
         }
         var isHeld = new AtomicBoolean(true);
-        return () -> places.release(isHeld.getAndSet(false) ? 1 : 0);
+        return () -> permits.release(isHeld.getAndSet(false) ? 1 : 0);
     }
 
     public Search begin(SearchPlan plan) {
@@ -70,7 +70,7 @@ public final class Searches {
     }
 
     /** Runs part of a search on the shared threads, and waits for it. */
-    <T> T inTurn(Supplier<T> part) {
+    <T> T runOnPool(Supplier<T> part) {
         return CompletableFuture.supplyAsync(part, threads).join();
     }
 

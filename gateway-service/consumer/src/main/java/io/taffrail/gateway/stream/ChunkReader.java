@@ -1,6 +1,6 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
@@ -45,10 +45,10 @@ public final class ChunkReader {
     }
 
     /** Returns a chunk that contains an offset which the log is known to have. */
-    Answer<FetchedChunk> covering(TopicPartition partition, long offset, int fetchBytes) {
+    CallResult<FetchedChunk> covering(TopicPartition partition, long offset, int fetchBytes) {
         FetchedChunk known = last.get();
         if (known != null && known.covers(partition, offset)) {
-            return Answer.of(known);
+            return CallResult.of(known);
         }
         return read(
                         partition,
@@ -62,7 +62,7 @@ public final class ChunkReader {
      *
      * @param fetch reads from the leader, with the caller's size limit and retries
      */
-    public Answer<Optional<FetchedChunk>> read(
+    public CallResult<Optional<FetchedChunk>> read(
             TopicPartition partition, long offset, Function<ReadCursor, Read> fetch) {
         FetchedChunk known = last.get();
         Read rest = known == null ? null : known.rest(partition, offset);
@@ -74,18 +74,18 @@ public final class ChunkReader {
                 ? fetch.apply(new ReadCursor(reader, partition, offset))
                 : rest) {
             case Read.Records records -> verify(records);
-            case Read.CaughtUp _ -> Answer.of(Optional.empty());
-            case Read.Failure failure -> Answer.refused(failure.why());
+            case Read.CaughtUp _ -> CallResult.of(Optional.empty());
+            case Read.Failure failure -> CallResult.failure(failure.why());
         };
     }
 
-    private Answer<Optional<FetchedChunk>> verify(Read.Records records) {
+    private CallResult<Optional<FetchedChunk>> verify(Read.Records records) {
         try {
             FetchedChunk chunk = FetchedChunk.of(records, schemas);
             last = new WeakReference<>(chunk);
-            return Answer.of(Optional.of(chunk));
+            return CallResult.of(Optional.of(chunk));
         } catch (CorruptBatchException e) {
-            return Answer.refused(Read.corrupt(e));
+            return CallResult.failure(Read.corrupt(e));
         }
     }
 

@@ -6,7 +6,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import io.taffrail.schema.format.LargeRecordTurn;
+import io.taffrail.schema.format.LargeRecordLock;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class ChunkSplitter {
     private final DataDecoder values;
     private final long decodedBytesMax;
     private final int countMax;
-    private final LargeRecordTurn turn = new LargeRecordTurn();
+    private final LargeRecordLock turn = new LargeRecordLock();
     private final List<Range> ranges = new ArrayList<>();
 
     // The range that is being filled.
@@ -41,6 +41,7 @@ final class ChunkSplitter {
 
     /**
      * The records between two offsets.
+     *
      * @param begin the position of the first batch in the fetched bytes
      * @param end the position after the last batch
      * @param wholeEnd the position after the last batch that has no records in the next range
@@ -86,7 +87,7 @@ final class ChunkSplitter {
         var header = new BatchHeader();
         int at = bytes.position();
         begin = at;
-        while (header.wrapIfWhole(bytes, at) && header.baseOffset() < read.nextOffset()) {
+        while (header.wrapIfComplete(bytes, at) && header.baseOffset() < read.nextOffset()) {
             int end = at + header.sizeInBytes();
             if (header.lastOffset() < read.fromOffset()) {
                 begin = end;
@@ -109,7 +110,7 @@ final class ChunkSplitter {
      */
     private boolean addBatch(BatchReader reader, int at, int end) throws CorruptBatchException {
         boolean hasBegun = false;
-        while (reader.next(turn::takeFor)) {
+        while (reader.next(turn::acquireFor)) {
             if (reader.offset() < firstOffset) {
                 continue;
             }

@@ -34,7 +34,7 @@ final class EncodingMemory {
     /** Waits for the memory to encode the chunk. The holder must not wait for a client. */
     ReservedMemory reserve(FetchedChunk chunk) throws InterruptedIOException {
         try {
-            return encoding.takeToGoOn(chunk.heapBytes());
+            return encoding.takeInProgress(chunk.heapBytes());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();

@@ -2,12 +2,13 @@ package io.taffrail.gateway.stream;
 
 /**
  * The limits of streaming reads.
+ *
  * @param fetchBytes the maximum size of one fetch
  * @param fetchWaitMs how long a fetch at the end of a partition waits for records
  * @param ringBytes the record batches buffered for one partition's subscribers that are slightly
- * behind
+ *     behind
  * @param memoryBytes the buffer limit for all partitions together, half for batches and half for
- * their encodings; the same amount again is available to subscribers that are further behind
+ *     their encodings; the same amount again is available to subscribers that are further behind
  */
 public record FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes, long memoryBytes) {
 
@@ -19,7 +20,7 @@ public record FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes, long m
      */
     private static final int MEMORY_PER_FETCHED_BYTE = 4;
 
-    private static final int LONE_READS_MAX = 64;
+    private static final int CATCH_UP_READS_MAX = 64;
 
     /** Limits with no total across partitions. */
     public FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes) {
@@ -53,6 +54,7 @@ public record FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes, long m
     /** How many lagging subscribers may hold their own chunk at the same time. */
     int catchUpReads() {
         return (int)
-                Math.clamp(memoryBytes / MEMORY_PER_FETCHED_BYTE / fetchBytes, 1, LONE_READS_MAX);
+                Math.clamp(
+                        memoryBytes / MEMORY_PER_FETCHED_BYTE / fetchBytes, 1, CATCH_UP_READS_MAX);
     }
 }

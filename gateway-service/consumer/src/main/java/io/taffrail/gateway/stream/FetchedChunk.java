@@ -9,7 +9,7 @@ import io.taffrail.gateway.stream.ChunkSplitter.Range;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import io.taffrail.schema.format.LargeRecordTurn;
+import io.taffrail.schema.format.LargeRecordLock;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -76,6 +76,7 @@ public final class FetchedChunk {
 
     /**
      * Verifies and indexes the first records that were read; see {@link #nextOffset}.
+     *
      * @param schemas the schemas that the records may use
      */
     public static FetchedChunk of(Read.Records read, KnownSchemas schemas)
@@ -85,6 +86,7 @@ public final class FetchedChunk {
 
     /**
      * As above, for up to {@code countMax} chunks.
+     *
      * @param onEncoded may retain a new encoding, which the chunk itself does not
      */
     static List<FetchedChunk> split(
@@ -106,8 +108,8 @@ public final class FetchedChunk {
      * The rest of the same fetch from that offset on, or null if the fetch does not contain the
      * offset.
      */
-    Read.@Nullable Records rest(TopicPartition asked, long offset) {
-        return offset >= firstOffset && offset < read.nextOffset() && asked.equals(partition)
+    Read.@Nullable Records rest(TopicPartition requested, long offset) {
+        return offset >= firstOffset && offset < read.nextOffset() && requested.equals(partition)
                 ? new Read.Records(partition, read.fetched(), offset, read.nextOffset())
                 : null;
     }
@@ -147,8 +149,8 @@ public final class FetchedChunk {
         return record < offsets.count() ? offsets.get(record) : nextOffset;
     }
 
-    boolean covers(TopicPartition asked, long offset) {
-        return offset >= firstOffset && offset < nextOffset && asked.equals(partition);
+    boolean covers(TopicPartition requested, long offset) {
+        return offset >= firstOffset && offset < nextOffset && requested.equals(partition);
     }
 
     /** The requested offset. There is no record between it and the first record. */
@@ -314,12 +316,12 @@ public final class FetchedChunk {
         walk(_ -> {}, recordCount(), visitor);
     }
 
-    /** Visits the selected records. The visitor must not wait; see {@link LargeRecordTurn}. */
+    /** Visits the selected records. The visitor must not wait; see {@link LargeRecordLock}. */
     public void walk(BitSet records, RecordVisitor visitor) throws CorruptBatchException {
-        try (var turn = new LargeRecordTurn()) {
-            turn.takeFor(decodedBytes());
+        try (var turn = new LargeRecordLock()) {
+            turn.acquireFor(decodedBytes());
             walk(
-                    turn::takeFor,
+                    turn::acquireFor,
                     records.length(),
                     (index, record) -> {
                         if (records.get(index)) {

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ public final class Positions {
     private static final Backoff BACKOFF = new Backoff(100, 1_000);
 
     private final PartitionReader reader;
-    private final LastRecords lastRecords;
+    private final TailOffsetFinder lastRecords;
     private final Predicate<String> hasEmptyOffsets;
 
     /** For topics that have a record at each offset. */
@@ -36,7 +36,7 @@ public final class Positions {
      */
     public Positions(PartitionReader reader, Predicate<String> hasEmptyOffsets) {
         this.reader = reader;
-        this.lastRecords = new LastRecords(reader);
+        this.lastRecords = new TailOffsetFinder(reader);
         this.hasEmptyOffsets = hasEmptyOffsets;
     }
 
@@ -44,38 +44,39 @@ public final class Positions {
      * Retries for a few seconds during a leader change. A short wait is better than rejecting a
      * thousand subscribers, which would all reconnect at once.
      */
-    public Answer<Map<TopicPartition, Long>> resolve(
+    public CallResult<Map<TopicPartition, Long>> resolve(
             StartPosition from, List<TopicPartition> partitions) {
         Map<TopicPartition, Long> known = new HashMap<>();
         List<TopicPartition> open = partitions;
         for (int attempt = 1; ; attempt++) {
-            Map<TopicPartition, Rejected> refused = askAll(from, open, known);
-            if (refused.isEmpty()) {
-                return Answer.of(inOrder(partitions, known));
+            Map<TopicPartition, Rejection> rejected = queryAll(from, open, known);
+            if (rejected.isEmpty()) {
+                return CallResult.of(inOrder(partitions, known));
             }
-            for (Rejected why : refused.values()) {
+            for (Rejection why : rejected.values()) {
                 if (attempt == ATTEMPTS_MAX || !Read.isRetriable(why)) {
-                    return Answer.refused(why);
+                    return CallResult.failure(why);
                 }
             }
-            open = List.copyOf(refused.keySet());
+            open = List.copyOf(rejected.keySet());
             reader.sleeper().sleep(BACKOFF.delayMs(attempt));
         }
     }
 
     /** Adds the resolved offsets to {@code known}, and returns the partitions that failed. */
-    private Map<TopicPartition, Rejected> askAll(
+    private Map<TopicPartition, Rejection> queryAll(
             StartPosition from, List<TopicPartition> partitions, Map<TopicPartition, Long> known) {
-        Map<TopicPartition, Rejected> refused = new LinkedHashMap<>();
-        ask(from, partitions)
+        Map<TopicPartition, Rejection> rejected = new LinkedHashMap<>();
+        query(from, partitions)
                 .join()
-                .forEach((partition, answer) -> {
-                    switch (answer) {
-                        case Answer.Given<Long> given -> known.put(partition, given.value());
-                        case Answer.Refused<Long> no -> refused.put(partition, no.rejected());
+                .forEach((partition, response) -> {
+                    switch (response) {
+                        case CallResult.Success<Long> given -> known.put(partition, given.value());
+                        case CallResult.Failure<Long> failure ->
+                                rejected.put(partition, failure.rejected());
                     }
                 });
-        return refused;
+        return rejected;
     }
 
     private static Map<TopicPartition, Long> inOrder(
@@ -94,7 +95,7 @@ public final class Positions {
      * One attempt, which does not block. Each leader gets one request, or two for the last N
      * records.
      */
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> ask(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> query(
             StartPosition from, List<TopicPartition> partitions) {
         return switch (from) {
             case StartPosition.Earliest _, StartPosition.Table _ ->
@@ -107,7 +108,7 @@ public final class Positions {
         };
     }
 
-    private CompletableFuture<Map<TopicPartition, Answer<Long>>> last(
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> last(
             List<TopicPartition> partitions, long count) {
         return reader.offsets(partitions, PartitionReader.EARLIEST)
                 .thenCombine(
@@ -116,11 +117,11 @@ public final class Positions {
                 .thenCompose(all -> all);
     }
 
-    private CompletableFuture<Map<TopicPartition, Answer<Long>>> last(
-            Map<TopicPartition, Answer<Long>> starts,
-            Map<TopicPartition, Answer<Long>> ends,
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> last(
+            Map<TopicPartition, CallResult<Long>> starts,
+            Map<TopicPartition, CallResult<Long>> ends,
             long count) {
-        CompletableFuture<Map<TopicPartition, Answer<Long>>> all =
+        CompletableFuture<Map<TopicPartition, CallResult<Long>>> all =
                 CompletableFuture.completedFuture(new HashMap<>());
         for (var start : starts.entrySet()) {
             TopicPartition partition = start.getKey();
@@ -131,39 +132,42 @@ public final class Positions {
                                     start.getValue(),
                                     ends.getOrDefault(partition, start.getValue()),
                                     count),
-                            (positions, answer) -> {
-                                positions.put(partition, answer);
+                            (positions, response) -> {
+                                positions.put(partition, response);
                                 return positions;
                             });
         }
         return all;
     }
 
-    private CompletableFuture<Answer<Long>> last(
-            TopicPartition partition, Answer<Long> earliest, Answer<Long> latest, long count) {
-        if (!(earliest instanceof Answer.Given<Long>(Long start))) {
+    private CompletableFuture<CallResult<Long>> last(
+            TopicPartition partition,
+            CallResult<Long> earliest,
+            CallResult<Long> latest,
+            long count) {
+        if (!(earliest instanceof CallResult.Success<Long>(Long start))) {
             return CompletableFuture.completedFuture(earliest);
         }
         boolean isCounted =
-                count <= LastRecords.COUNT_MAX && hasEmptyOffsets.test(partition.topic());
-        return isCounted && latest instanceof Answer.Given<Long>(Long end)
-                ? lastRecords.find(new LastRecords.Log(partition, start, end), (int) count)
+                count <= TailOffsetFinder.COUNT_MAX && hasEmptyOffsets.test(partition.topic());
+        return isCounted && latest instanceof CallResult.Success<Long>(Long end)
+                ? lastRecords.find(new TailOffsetFinder.Log(partition, start, end), (int) count)
                 : CompletableFuture.completedFuture(
                         latest.map(end -> Math.max(start, end - count)));
     }
 
     /** A partition that the position does not name is read from its start. */
-    private CompletableFuture<Map<TopicPartition, Answer<Long>>> at(
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> at(
             List<TopicPartition> partitions, Map<TopicPartition, Long> nextOffsets) {
         List<TopicPartition> others =
                 partitions.stream().filter(each -> !nextOffsets.containsKey(each)).toList();
         return reader.offsets(others, PartitionReader.EARLIEST)
                 .thenApply(starts -> {
-                    Map<TopicPartition, Answer<Long>> positions = new HashMap<>(starts);
+                    Map<TopicPartition, CallResult<Long>> positions = new HashMap<>(starts);
                     for (TopicPartition partition : partitions) {
                         Long offset = nextOffsets.get(partition);
                         if (offset != null) {
-                            positions.put(partition, Answer.of(offset));
+                            positions.put(partition, CallResult.of(offset));
                         }
                     }
                     return positions;

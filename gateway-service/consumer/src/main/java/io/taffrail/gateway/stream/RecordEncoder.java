@@ -11,8 +11,8 @@ import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.RecordCodec.Unions;
+import io.taffrail.schema.format.SchemaViolation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -51,8 +51,8 @@ public final class RecordEncoder {
     private final IsoTime time = new IsoTime();
     private final byte[] prefix;
     private final EventJson events;
-    private final SchemaMembers key;
-    private final SchemaMembers value;
+    private final SchemaFieldWriter key;
+    private final SchemaFieldWriter value;
     private @Nullable String decodeError;
 
     /**
@@ -69,8 +69,8 @@ public final class RecordEncoder {
         }
         fixed.raw(TOPIC).string(of.topic()).raw(PARTITION).number(of.partition()).raw(OFFSET);
         this.prefix = fixed.toByteArray();
-        this.key = new SchemaMembers("key", DataDecoder.ofKeys(schemas, of.topic()));
-        this.value = new SchemaMembers("value", DataDecoder.ofValues(schemas, of.topic()));
+        this.key = new SchemaFieldWriter("key", DataDecoder.ofKeys(schemas, of.topic()));
+        this.value = new SchemaFieldWriter("value", DataDecoder.ofValues(schemas, of.topic()));
         this.events = new EventJson(of.topic(), of.partition(), key.decoder(), value.decoder());
     }
 
@@ -140,7 +140,10 @@ public final class RecordEncoder {
     }
 
     private void data(
-            BatchReader record, @Nullable ByteBuffer data, DataFormat format, SchemaMembers of) {
+            BatchReader record,
+            @Nullable ByteBuffer data,
+            DataFormat format,
+            SchemaFieldWriter of) {
         if (data == null) {
             out.raw(NULL);
             return;
@@ -199,7 +202,7 @@ public final class RecordEncoder {
         out.raw(BASE64).base64(bytes, from, to).raw((byte) '"').raw((byte) '}');
     }
 
-    private void decoded(ByteBuffer data, DataFormat format, SchemaMembers of) {
+    private void decoded(ByteBuffer data, DataFormat format, SchemaFieldWriter of) {
         // Confluent's proxy names the type of each value in a union.
         Unions unions = format == DataFormat.AVRO ? Unions.TAGGED : Unions.PLAIN;
         try {
@@ -211,7 +214,7 @@ public final class RecordEncoder {
                 out.raw(json);
                 of.readAs(json);
             }
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             base64(data.array(), data.position(), data.limit());
             decodeError =
                     of.name()

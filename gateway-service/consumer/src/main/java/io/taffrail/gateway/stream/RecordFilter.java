@@ -21,6 +21,7 @@ public record RecordFilter(List<Condition> conditions) {
 
     /**
      * Parses conditions from a query string or a frame; see {@link ConditionParser} for the syntax.
+     *
      * @throws IllegalArgumentException naming the invalid condition
      */
     public static RecordFilter parse(List<String> texts) {
@@ -37,22 +38,25 @@ public record RecordFilter(List<Condition> conditions) {
 
     /**
      * Adds the key restriction of a browser token.
+     *
      * @param scope null for an unrestricted reader
-     * @param asked the reader's own filter, or null for none
+     * @param requested the reader's own filter, or null for none
      */
     public static @Nullable RecordFilter within(
-            @Nullable TokenScope scope, @Nullable RecordFilter asked) {
+            @Nullable TokenScope scope, @Nullable RecordFilter requested) {
         if (scope == null || scope.key() == null) {
-            return asked;
+            return requested;
         }
         Condition own =
                 scope.isPrefix()
                         ? new Condition.KeyStartsWith(scope.key())
                         : new Condition.KeyIsText(scope.key());
-        if (asked == null) {
+        if (requested == null) {
             return new RecordFilter(List.of(own));
         }
-        return asked.conditions.contains(own) ? asked : asked.and(new RecordFilter(List.of(own)));
+        return requested.conditions.contains(own)
+                ? requested
+                : requested.and(new RecordFilter(List.of(own)));
     }
 
     /** A filter that requires the conditions of both. */

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 
 /**
@@ -14,13 +14,15 @@ public interface RecordSink {
     /**
      * Waits until the receiver has taken the records that it was given. While this blocks, no
      * additional records are held for the subscription.
+     *
      * @return false if the receiver cannot take them now; the subscription is signalled when it
-     * does
+     *     does
      */
     boolean hasRoom() throws IOException;
 
     /**
      * Sends a run of records of one partition, as far as there is room for them.
+     *
      * @param resume the position of the whole subscription after all of these records
      * @return the first record that was not accepted, or {@code to}
      */
@@ -57,7 +59,7 @@ public interface RecordSink {
     }
 
     /** The subscription ends with this error. */
-    void refused(Rejected rejected) throws IOException;
+    void rejected(Rejection rejected) throws IOException;
 
     /** The subscription ends because its receiver fell too far behind. */
     void tooSlow() throws IOException;
@@ -80,5 +82,5 @@ public interface RecordSink {
     /**
      * Whether {@link #idle} has anything to do. If not, an idle subscription is not woken for it.
      */
-    boolean hasSignsOfLife();
+    boolean sendsHeartbeats();
 }

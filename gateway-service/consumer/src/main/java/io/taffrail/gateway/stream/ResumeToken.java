@@ -1,8 +1,8 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The next positions of a reader, in a form that people can read and edit: {@code
  * orders@1f0c93ab:0=43,1=17;payments:0=5} names the next offset of each partition. It contains the
  * whole state, so any gateway accepts it.
+ *
  * @param topicIds the first digits of the topic ids; a topic without one means the current topic of
- * that name
+ *     that name
  */
 public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, String> topicIds) {
 
@@ -71,11 +72,11 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
     }
 
     /** Returns a rejection if its offsets belong to a deleted topic of that name, or else null. */
-    public @Nullable Rejected objection(String topic, MetadataImage image) {
+    public @Nullable Rejection rejection(String topic, MetadataImage image) {
         TopicImage now = image.topic(topic);
         return now == null || isOf(topic, now.id())
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.OFFSET_OUT_OF_RANGE,
                         "the position is in "
                                 + topic

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.Arrays;
 import java.util.Set;
@@ -33,7 +33,7 @@ final class SharedFetch {
     private final KnownSchemas schemas;
     private final FeedLimits limits;
     private final IntSupplier followed;
-    private final AtomicLong keptOfAll;
+    private final AtomicLong totalRingBytes;
     private final EncodingMemory encodings;
     private final Set<Wakeup> subscribers = ConcurrentHashMap.newKeySet();
     private final AtomicLong logStartOffset = new AtomicLong(-1);
@@ -46,12 +46,13 @@ final class SharedFetch {
 
     /**
      * The records that are available now.
+     *
      * @param startOffset the oldest offset in the ring; -1 until the log end is known
      * @param endOffset the offset of the next fetch
      * @param failure the error that ended the fetch, or null
      */
     record Ring(
-            FetchedChunk[] chunks, long startOffset, long endOffset, @Nullable Rejected failure) {
+            FetchedChunk[] chunks, long startOffset, long endOffset, @Nullable Rejection failure) {
 
         @Nullable FetchedChunk covering(long offset) {
             return FetchedChunk.covering(chunks, offset);
@@ -66,7 +67,7 @@ final class SharedFetch {
 
     /**
      * @param followed how many partitions share the memory
-     * @param keptOfAll counts the memory of all rings
+     * @param totalRingBytes counts the memory of all rings
      */
     SharedFetch(
             TopicPartition partition,
@@ -74,9 +75,9 @@ final class SharedFetch {
             KnownSchemas schemas,
             FeedLimits limits,
             IntSupplier followed,
-            AtomicLong keptOfAll,
+            AtomicLong totalRingBytes,
             EncodingMemory encodings) {
-        this.keptOfAll = keptOfAll;
+        this.totalRingBytes = totalRingBytes;
         this.encodings = encodings;
         this.schemas = schemas;
         this.followed = followed;
@@ -119,7 +120,7 @@ final class SharedFetch {
         return reader.offset(partition, PartitionReader.EARLIEST)
                         .join()
                         .map(start -> logStartOffset.accumulateAndGet(start, Math::max))
-                instanceof Answer.Given<Long>;
+                instanceof CallResult.Success<Long>;
     }
 
     private void run() {
@@ -130,7 +131,7 @@ final class SharedFetch {
                 fetch();
             }
         }
-        keptOfAll.addAndGet(-keptBytes);
+        totalRingBytes.addAndGet(-keptBytes);
     }
 
     private void findEnd() {
@@ -147,7 +148,7 @@ final class SharedFetch {
         logStartOffset.accumulateAndGet(cursor.logStartOffset(), Math::max);
         switch (read) {
             case Read.Records records -> append(records);
-            case Read.CaughtUp _ -> letGoOfWhatTheOthersNeed();
+            case Read.CaughtUp _ -> shrinkToShare();
             case Read.Failure failure -> onFailure(failure);
         }
     }
@@ -165,7 +166,7 @@ final class SharedFetch {
         long endOffset = added[added.length - 1].nextOffset();
         long addedBytes = memoryBytes(added);
         if (addedBytes > limits.batchBytesOf(followed.getAsInt())
-                && keptOfAll.get() - keptBytes + addedBytes > limits.memoryBytes()) {
+                && totalRingBytes.get() - keptBytes + addedBytes > limits.memoryBytes()) {
             // No room for these: subscribers fetch them themselves, and have not fallen behind.
             replace(NO_CHUNKS, records.fromOffset(), endOffset);
             return;
@@ -182,7 +183,7 @@ final class SharedFetch {
     /**
      * Shrinks an idle ring to its share, because more partitions may share the memory than before.
      */
-    private void letGoOfWhatTheOthersNeed() {
+    private void shrinkToShare() {
         FetchedChunk[] all = ring.chunks();
         int from = firstKept(all);
         if (from > 0) {
@@ -211,7 +212,7 @@ final class SharedFetch {
 
     private void set(Ring next) {
         long bytes = memoryBytes(next.chunks());
-        keptOfAll.addAndGet(bytes - keptBytes);
+        totalRingBytes.addAndGet(bytes - keptBytes);
         keptBytes = bytes;
         ring = next;
     }
@@ -227,12 +228,12 @@ final class SharedFetch {
     private void onFailure(Read.Failure failure) {
         switch (failure) {
             case Read.OutOfRange _ -> replace(NO_CHUNKS, -1, -1);
-            case Read.Failed(Rejected why) -> fail(why);
+            case Read.Failed(Rejection why) -> fail(why);
             case Read.NotAvailable _ -> reader.sleeper().sleep(BACKOFF_MS);
         }
     }
 
-    private void fail(Rejected rejected) {
+    private void fail(Rejection rejected) {
         set(new Ring(NO_CHUNKS, ring.startOffset(), ring.endOffset(), rejected));
         wakeAll();
     }

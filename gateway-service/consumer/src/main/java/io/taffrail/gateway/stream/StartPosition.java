@@ -30,6 +30,7 @@ public sealed interface StartPosition {
 
     /**
      * At the given offsets; partitions that are not listed start at their first record.
+     *
      * @param isResumed whether a client is resuming from a position that it was given
      */
     record At(ResumeToken token, boolean isResumed) implements StartPosition {
@@ -46,6 +47,7 @@ public sealed interface StartPosition {
      * Parses {@code earliest}, {@code latest}, {@code table}, {@code -100}, an ISO time, epoch
      * milliseconds, a duration such as {@code 10m} or {@code PT10M}, or a resume token with or
      * without {@code resume:}.
+     *
      * @throws IllegalArgumentException with a message that lists the valid forms
      */
     static StartPosition parse(String text, long nowMs) {

@@ -1,14 +1,14 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -51,9 +51,10 @@ public final class StatelessReader {
 
     /**
      * Reads about {@code bytesMax} bytes, and returns up to {@code limit} records from them.
+     *
      * @param ends where to stop; partitions that are not listed are read to the log end
      * @param filter selects records; a page without any match still reports where the next page
-     * starts
+     *     starts
      */
     public Reading read(
             Map<TopicPartition, Long> positions,
@@ -133,9 +134,10 @@ public final class StatelessReader {
 
         /**
          * Returns the next records, or none at the end of the page.
+         *
          * @param fetchBytes the approximate size of one fetch
          */
-        public Answer<List<Slice>> read(int fetchBytes) {
+        public CallResult<List<Slice>> read(int fetchBytes) {
             hasBegun = true;
             List<Slice> slices = List.of();
             while (slices.isEmpty() && !isEnded()) {
@@ -145,28 +147,29 @@ public final class StatelessReader {
                         partition,
                         next.getOrDefault(partition, 0L),
                         cursor -> cursor.next(bytes))) {
-                    case Answer.Given<Optional<FetchedChunk>>(var chunk) when chunk.isPresent() -> {
+                    case CallResult.Success<Optional<FetchedChunk>>(var chunk)
+                            when chunk.isPresent() -> {
                         try {
                             slices = take(chunk.get());
                         } catch (CorruptBatchException e) {
-                            return Answer.refused(Read.corrupt(e));
+                            return CallResult.failure(Read.corrupt(e));
                         }
                     }
-                    case Answer.Refused<Optional<FetchedChunk>>(Rejected why)
+                    case CallResult.Failure<Optional<FetchedChunk>>(Rejection why)
                             when !mayEndEarly(partition, why) -> {
-                        return Answer.refused(why);
+                        return CallResult.failure(why);
                     }
                     default -> partitions.remove();
                 }
             }
-            return Answer.of(slices);
+            return CallResult.of(slices);
         }
 
         /**
          * A leader with too few replicas may not know its end for long. A short page is still
          * correct.
          */
-        private boolean mayEndEarly(TopicPartition partition, Rejected why) {
+        private boolean mayEndEarly(TopicPartition partition, Rejection why) {
             return hasRecords
                     && !ends.containsKey(partition)
                     && why.reason() == ErrorCode.OFFSET_NOT_AVAILABLE;
@@ -211,6 +214,7 @@ public final class StatelessReader {
     /**
      * Waits until one of the partitions has a record, or the time expires. Markers and records of
      * aborted transactions do not count, so the wait continues after them.
+     *
      * @param isCancelled checked about once a second on the calling thread; true ends the wait
      */
     public void awaitAny(

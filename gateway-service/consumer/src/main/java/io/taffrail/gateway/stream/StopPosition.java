@@ -1,6 +1,6 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
 import java.util.LinkedHashMap;
@@ -28,6 +28,7 @@ public sealed interface StopPosition {
 
     /**
      * Parses a time in the forms of {@link StartPosition}, a resume token, or {@code latest}.
+     *
      * @throws IllegalArgumentException with a message that lists the valid forms
      */
     static StopPosition parse(String text, long nowMs) {
@@ -45,11 +46,11 @@ public sealed interface StopPosition {
     }
 
     /** The exclusive end offsets, none of which is beyond the log end. */
-    default Answer<Map<TopicPartition, Long>> resolve(
+    default CallResult<Map<TopicPartition, Long>> resolve(
             Subscriptions subscriptions, List<TopicPartition> partitions, Isolation isolation) {
-        Answer<Map<TopicPartition, Long>> ends =
+        CallResult<Map<TopicPartition, Long>> ends =
                 subscriptions.positions(partitions, new StartPosition.Latest(), isolation);
-        if (!(ends instanceof Answer.Given<Map<TopicPartition, Long>>(var latest))) {
+        if (!(ends instanceof CallResult.Success<Map<TopicPartition, Long>>(var latest))) {
             return ends;
         }
         return switch (this) {

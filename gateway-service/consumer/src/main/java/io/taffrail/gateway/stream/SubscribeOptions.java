@@ -1,22 +1,23 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.link.Isolation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a subscription.
- * @param right the topics, and the permission to read them
+ *
+ * @param permission the topics, and the permission to read them
  * @param partitions the partitions to read, or empty for all, including those added later
  * @param filter null for every record; the restriction of the reader's token is always added
  * @param batchMax the maximum number of records in one message
  * @param recordsMax the number of records after which the subscription is complete, or -1 for no
- * limit
+ *     limit
  * @param isolation the isolation level
  */
 public record SubscribeOptions(
-        ReadRight right,
+        ReadPermission permission,
         List<Integer> partitions,
         StartPosition from,
         Encoding encoding,
@@ -31,12 +32,12 @@ public record SubscribeOptions(
     public static final long NO_LIMIT = -1;
 
     public SubscribeOptions {
-        filter = RecordFilter.within(right.scope(), filter);
+        filter = RecordFilter.within(permission.scope(), filter);
     }
 
     /** For {@code read_committed}. */
     public SubscribeOptions(
-            ReadRight right,
+            ReadPermission permission,
             List<Integer> partitions,
             StartPosition from,
             Encoding encoding,
@@ -46,7 +47,7 @@ public record SubscribeOptions(
             int batchMax,
             long recordsMax) {
         this(
-                right,
+                permission,
                 partitions,
                 from,
                 encoding,
@@ -59,20 +60,20 @@ public record SubscribeOptions(
     }
 
     public List<String> topics() {
-        return right.topics();
+        return permission.topics();
     }
 
     /** Whether no option requires reading the records inside the batches. */
     public boolean isAsStored() {
         return filter == null
-                && encoding.shape() == Shape.RECORD
+                && encoding.shape() == RecordShape.RECORD
                 && !(from instanceof StartPosition.Table);
     }
 
     /** The same records as stored batches. */
     public SubscribeOptions asBatches() {
         return new SubscribeOptions(
-                right,
+                permission,
                 partitions,
                 from,
                 Encoding.auto(Framing.BATCHES),

@@ -90,7 +90,7 @@ public final class Subscription {
 
     /**
      * @param recordsMax the number of records after which it is complete, or {@link
-     * SubscribeOptions#NO_LIMIT}
+     *     SubscribeOptions#NO_LIMIT}
      */
     public Subscription(Map<TopicPartition, Long> positions, Credit credit, long recordsMax) {
         this(credit, recordsMax, false);
@@ -208,8 +208,9 @@ public final class Subscription {
 
     /**
      * Removes a partition.
+     *
      * @return the offset of the next record that would have been sent, or null if the subscription
-     * does not have the partition
+     *     does not have the partition
      */
     public @Nullable Long remove(TopicPartition partition) {
         for (Cursor cursor : cursors) {

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.stream.Subscription.Cursor;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one subscription: takes chunks from the shared ring, fetches what the ring no longer has,
  * and passes the records to the sink. It runs on the thread that calls {@link #run} or, after
  * {@link #start}, on a thread that exists only while there is work. Other threads change it through
- * {@link #tell}, whose commands run between two chunks.
+ * {@link #submit}, whose commands run between two chunks.
  *
  * <p>No chunk is held during a wait for the receiver, so a slow subscriber uses memory only for its
  * position.
@@ -36,7 +36,7 @@ public final class SubscriptionRunner {
     private final SubscribeOptions options;
     private final Subscription subscription;
     private final RecordSink sink;
-    private final Delivery delivery;
+    private final SubscriptionSender sender;
     private final ChunkReader catchUpReader;
     private final TopicGrowth growth;
 
@@ -47,14 +47,14 @@ public final class SubscriptionRunner {
     private final Turns turns = new Turns();
     private final LongSupplier nanoTime;
     private volatile boolean isStopped;
-    private volatile @Nullable Rejected failure;
+    private volatile @Nullable Rejection failure;
 
     /** Whether the next tick has work to do. */
     private volatile boolean isTickAwaited;
 
     private volatile boolean isComplete;
 
-    private boolean mustTryAgain;
+    private boolean mustRetry;
     private boolean hasEnded;
 
     /**
@@ -74,8 +74,8 @@ public final class SubscriptionRunner {
         this.sink = sink;
         this.nanoTime = nanoTime;
         this.joined = new JoinedFetches(fetches, options.isolation(), wakeup);
-        this.delivery =
-                new Delivery(
+        this.sender =
+                new SubscriptionSender(
                         options,
                         subscription,
                         sink,
@@ -88,7 +88,7 @@ public final class SubscriptionRunner {
     }
 
     /** Submits a change to the subscription, which the running thread applies. Any thread. */
-    public void tell(Consumer<Subscription> command) {
+    public void submit(Consumer<Subscription> command) {
         commands.add(command);
         wakeup.signal();
     }
@@ -99,7 +99,7 @@ public final class SubscriptionRunner {
     }
 
     /** Signals that the receiver accepts more. Any thread. */
-    public void goOn() {
+    public void onReceiverReady() {
         wakeup.signal();
     }
 
@@ -110,13 +110,14 @@ public final class SubscriptionRunner {
     }
 
     /** Requests the run to stop, and reports the error to the receiver. Any thread. */
-    public void fail(Rejected why) {
+    public void fail(Rejection why) {
         failure = why;
         wakeup.signal();
     }
 
     /**
      * Sends until the subscription is stopped, is complete, or cannot continue.
+     *
      * @throws IOException if the receiver has disconnected
      */
     public void run() throws IOException {
@@ -132,8 +133,9 @@ public final class SubscriptionRunner {
 
     /**
      * As above, on threads that exist only while there is work.
+     *
      * @return completes when it has ended; fails with an {@link IOException} if the receiver has
-     * disconnected
+     *     disconnected
      */
     public CompletableFuture<Void> start() {
         var over = new CompletableFuture<Void>();
@@ -149,7 +151,7 @@ public final class SubscriptionRunner {
     private void workOn(CompletableFuture<Void> over) {
         try {
             while (work()) {
-                if (wakeup.rest()) {
+                if (wakeup.tryIdle()) {
                     // Another thread may already be running it.
                     return;
                 }
@@ -178,26 +180,27 @@ public final class SubscriptionRunner {
 
     /** Called once a second, on any thread. Most subscriptions are not woken. */
     void tick() {
-        if (isTickAwaited || growth.isThere() || options.right().objection() != null) {
+        if (isTickAwaited || growth.hasChanged() || options.permission().rejection() != null) {
             wakeup.signal();
         }
     }
 
     /**
      * Sends the available records.
+     *
      * @return whether there may be more after the next signal
      */
     private boolean work() throws IOException {
-        mustTryAgain = false;
+        mustRetry = false;
         growth.follow(subscription);
         for (Subscription.Restart restart : subscription.takeRestarts()) {
             sink.recreated(restart.partition(), restart.from(), restart.to());
         }
         do {
-            obey();
-            Rejected objection = failure == null ? options.right().objection() : failure;
-            if (objection != null && !isOver()) {
-                end(objection);
+            applyCommands();
+            Rejection rejection = failure == null ? options.permission().rejection() : failure;
+            if (rejection != null && !isOver()) {
+                end(rejection);
             }
             if (!isOver() && !sink.hasRoom()) {
                 return true;
@@ -208,31 +211,31 @@ public final class SubscriptionRunner {
             isComplete = subscription.isComplete();
             return false;
         }
-        rest();
+        onIdle();
         return true;
     }
 
     /** A subscriber that has exceeded its quota gets the remaining records later. */
     private boolean mustWait() {
-        boolean isTooMuch = options.right().overQuota() != null;
-        mustTryAgain |= isTooMuch;
-        return isTooMuch;
+        boolean isOverQuota = options.permission().overQuota() != null;
+        mustRetry |= isOverQuota;
+        return isOverQuota;
     }
 
     private boolean isOver() {
         return isStopped || hasEnded || subscription.isComplete();
     }
 
-    private void rest() throws IOException {
+    private void onIdle() throws IOException {
         sink.flush();
         if (subscription.maySend() && subscription.becameCaughtUp()) {
             sink.caughtUp();
         }
-        delivery.tellWhatIsUnseen(IDLE_NS);
-        isTickAwaited = mustTryAgain || delivery.hasMovedUnseen() || sink.hasSignsOfLife();
+        sender.reportProgress(IDLE_NS);
+        isTickAwaited = mustRetry || sender.hasUnreportedProgress() || sink.sendsHeartbeats();
     }
 
-    private void obey() {
+    private void applyCommands() {
         for (var command = commands.poll(); command != null; command = commands.poll()) {
             command.accept(subscription);
         }
@@ -252,9 +255,9 @@ public final class SubscriptionRunner {
             }
             if (sendNext(turns.current(cursors))) {
                 hasWorked = true;
-                boolean isHeldUp = delivery.wasHeldUp();
-                turns.served(isHeldUp, nanoTime);
-                if (isHeldUp) {
+                boolean isBlocked = sender.wasBlocked();
+                turns.served(isBlocked, nanoTime);
+                if (isBlocked) {
                     return true;
                 }
             } else {
@@ -273,7 +276,7 @@ public final class SubscriptionRunner {
         if (endsWithTopic(cursor)) {
             return false;
         }
-        Rejected why = ring.failure();
+        Rejection why = ring.failure();
         if (why != null) {
             end(why);
             return false;
@@ -285,7 +288,7 @@ public final class SubscriptionRunner {
         if (cursor.isNewPosition()) {
             // The shared fetch learns of a purge only with its next response.
             if (ring.covering(position) != null && !shared.refreshLogStart()) {
-                mustTryAgain = true;
+                mustRetry = true;
                 return false;
             }
             catchUpReader.forget();
@@ -293,7 +296,7 @@ public final class SubscriptionRunner {
         }
         if (shared.isDeleted(position)) {
             catchUpReader.forget();
-            return sendAlone(cursor);
+            return sendCatchUp(cursor);
         }
         if (ring.serves(position)) {
             subscription.joined(cursor);
@@ -315,37 +318,37 @@ public final class SubscriptionRunner {
             }
         }
         FetchedChunk encoded = catchUpReader.encoded(cursor, options.encoding());
-        return encoded == null ? sendAlone(cursor) : send(cursor, encoded);
+        return encoded == null ? sendCatchUp(cursor) : send(cursor, encoded);
     }
 
     /**
      * Fetches records that the ring lacks. Only a limited number of subscriptions may hold their
      * own chunk at a time, so nothing that could block on a receiver is sent meanwhile.
      */
-    private boolean sendAlone(Cursor cursor) throws IOException {
-        Rejected refusal;
+    private boolean sendCatchUp(Cursor cursor) throws IOException {
+        Rejection rejection;
         fetches.catchUpReads().acquireUninterruptibly();
         try {
             switch (catchUpReader.covering(
                     cursor.partition(), cursor.position(), fetches.limits().fetchBytes())) {
-                case Answer.Given<FetchedChunk>(FetchedChunk chunk) -> {
+                case CallResult.Success<FetchedChunk>(FetchedChunk chunk) -> {
                     if (!endsWithTopic(cursor)) {
-                        delivery.send(cursor, chunk);
+                        sender.send(cursor, chunk);
                     }
                     return true;
                 }
-                case Answer.Refused<FetchedChunk>(Rejected rejected) -> refusal = rejected;
+                case CallResult.Failure<FetchedChunk>(Rejection rejected) -> rejection = rejected;
             }
         } catch (CorruptBatchException e) {
-            refusal = Read.corrupt(e);
+            rejection = Read.corrupt(e);
         } finally {
             fetches.catchUpReads().release();
         }
-        onRefused(cursor, refusal);
+        onRejected(cursor, rejection);
         return false;
     }
 
-    private void onRefused(Cursor cursor, Rejected rejected) throws IOException {
+    private void onRejected(Cursor cursor, Rejection rejected) throws IOException {
         if (endsWithTopic(cursor)) {
             return;
         }
@@ -353,11 +356,11 @@ public final class SubscriptionRunner {
             case Read.OutOfRange _ -> reset(cursor, rejected);
             case Read.Failed _ -> end(rejected);
             // The next tick retries.
-            case Read.NotAvailable _ -> mustTryAgain = true;
+            case Read.NotAvailable _ -> mustRetry = true;
         }
     }
 
-    private void reset(Cursor cursor, Rejected rejected) throws IOException {
+    private void reset(Cursor cursor, Rejection rejected) throws IOException {
         if (options.onReset() == OnReset.CLOSE) {
             end(rejected);
             return;
@@ -365,7 +368,7 @@ public final class SubscriptionRunner {
         boolean isToEnd = options.onReset() == OnReset.LATEST;
         long bound = isToEnd ? PartitionReader.LATEST : PartitionReader.EARLIEST;
         switch (fetches.reader(options.isolation()).offset(cursor.partition(), bound).join()) {
-            case Answer.Given<Long> given -> {
+            case CallResult.Success<Long> given -> {
                 sink.reset(cursor.partition(), cursor.position(), given.value());
                 subscription.seek(Map.of(cursor.partition(), given.value()));
                 if (isToEnd) {
@@ -373,9 +376,9 @@ public final class SubscriptionRunner {
                 }
                 wakeup.signal();
             }
-            case Answer.Refused<Long>(Rejected why) when Read.isRetriable(why) ->
-                    mustTryAgain = true;
-            case Answer.Refused<Long>(Rejected why) -> end(why);
+            case CallResult.Failure<Long>(Rejection why) when Read.isRetriable(why) ->
+                    mustRetry = true;
+            case CallResult.Failure<Long>(Rejection why) -> end(why);
         }
     }
 
@@ -387,7 +390,7 @@ public final class SubscriptionRunner {
             return false;
         }
         try {
-            delivery.send(cursor, chunk);
+            sender.send(cursor, chunk);
         } catch (CorruptBatchException e) {
             end(Read.corrupt(e));
         }
@@ -402,15 +405,15 @@ public final class SubscriptionRunner {
         UUID topicId = cursor.topicId();
         if (topicId != null && metadata.image().topic(topicId) == null) {
             end(
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic " + cursor.partition().topic() + " was deleted"));
         }
         return hasEnded;
     }
 
-    private void end(Rejected rejected) throws IOException {
+    private void end(Rejection rejected) throws IOException {
         hasEnded = true;
-        sink.refused(rejected);
+        sink.rejected(rejected);
     }
 }

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.access.ReadRight;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -49,29 +49,32 @@ public final class Subscriptions {
     }
 
     /** The selected partitions: all of each topic, or the given ones. */
-    public Answer<List<TopicPartition>> partitions(ReadRight right, List<Integer> wanted) {
+    public CallResult<List<TopicPartition>> partitions(
+            ReadPermission permission, List<Integer> wanted) {
         // Checked first, so that an unauthorized caller cannot learn which topics exist.
-        Rejected objection = right.objection();
-        if (objection == null) {
-            objection = right.overQuota();
+        Rejection rejection = permission.rejection();
+        if (rejection == null) {
+            rejection = permission.overQuota();
         }
-        if (objection != null) {
-            return Answer.refused(objection);
+        if (rejection != null) {
+            return CallResult.failure(rejection);
         }
-        Answer<List<TopicPartition>> known = knownPartitions(right, wanted);
-        if (known instanceof Answer.Refused<?>(Rejected why) && why.reason().isUnknownTopic()) {
+        CallResult<List<TopicPartition>> known = knownPartitions(permission, wanted);
+        if (known instanceof CallResult.Failure<?>(Rejection why)
+                && why.reason().isUnknownTopic()) {
             // It may have just been created through another node.
             fetches.reader().sleeper().await(fetches.reader().refreshLeaders(), REFRESH_MS);
-            return knownPartitions(right, wanted);
+            return knownPartitions(permission, wanted);
         }
         return known;
     }
 
-    private Answer<List<TopicPartition>> knownPartitions(ReadRight right, List<Integer> wanted) {
+    private CallResult<List<TopicPartition>> knownPartitions(
+            ReadPermission permission, List<Integer> wanted) {
         List<TopicPartition> partitions = new ArrayList<>();
-        for (String name : right.topics()) {
-            Answer<TopicImage> found = metadata.topic(name);
-            if (!(found instanceof Answer.Given<TopicImage>(TopicImage topic))) {
+        for (String name : permission.topics()) {
+            CallResult<TopicImage> found = metadata.topic(name);
+            if (!(found instanceof CallResult.Success<TopicImage>(TopicImage topic))) {
                 return found.map(_ -> partitions);
             }
             if (wanted.isEmpty()) {
@@ -81,7 +84,7 @@ public final class Subscriptions {
             }
             for (int partition : wanted) {
                 if (topic.partition(partition) == null) {
-                    return Answer.refused(
+                    return CallResult.failure(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic "
                                     + name
@@ -93,24 +96,27 @@ public final class Subscriptions {
                 partitions.add(new TopicPartition(name, partition));
             }
         }
-        return Answer.of(partitions);
+        return CallResult.of(partitions);
     }
 
     /** The start offset of each selected partition. */
-    public Answer<Map<TopicPartition, Long>> positions(
-            ReadRight right, List<Integer> wanted, StartPosition from, Isolation isolation) {
-        return partitions(right, wanted).flatMap(found -> positions(found, from, isolation));
+    public CallResult<Map<TopicPartition, Long>> positions(
+            ReadPermission permission,
+            List<Integer> wanted,
+            StartPosition from,
+            Isolation isolation) {
+        return partitions(permission, wanted).flatMap(found -> positions(found, from, isolation));
     }
 
     /** The start offset of each of these partitions. */
-    public Answer<Map<TopicPartition, Long>> positions(
+    public CallResult<Map<TopicPartition, Long>> positions(
             List<TopicPartition> partitions, StartPosition from, Isolation isolation) {
         if (from instanceof StartPosition.At at) {
             return current(at.token(), partitions)
                     .flatMap(_ -> positions(isolation).resolve(from, partitions));
         }
         return from instanceof StartPosition.Table
-                ? Answer.refused(
+                ? CallResult.failure(
                         ErrorCode.INVALID_REQUEST,
                         "from=table applies only to a new stream or socket: for a page of the table, use GET"
                                 + " /topics/{topic}/table")
@@ -118,30 +124,31 @@ public final class Subscriptions {
     }
 
     /** The start offsets as a token, with the topic ids from before the lookup. */
-    public Answer<ResumeToken> start(
+    public CallResult<ResumeToken> start(
             List<TopicPartition> partitions, StartPosition from, Isolation isolation) {
         MetadataImage image = metadata.image();
         return positions(partitions, from, isolation).map(at -> new ResumeToken(at).in(image));
     }
 
     /** The token, unless the topic of one of the partitions has been recreated since. */
-    Answer<ResumeToken> current(ResumeToken token, List<TopicPartition> partitions) {
+    CallResult<ResumeToken> current(ResumeToken token, List<TopicPartition> partitions) {
         MetadataImage image = metadata.image();
         for (TopicPartition partition : partitions) {
-            Rejected objection = token.objection(partition.topic(), image);
-            if (objection != null) {
-                return Answer.refused(objection);
+            Rejection rejection = token.rejection(partition.topic(), image);
+            if (rejection != null) {
+                return CallResult.failure(rejection);
             }
         }
-        return Answer.of(token);
+        return CallResult.of(token);
     }
 
     public Positions positions(Isolation isolation) {
         return isolation == Isolation.COMMITTED ? committed : uncommitted;
     }
 
-    public Answer<Subscription> open(SubscribeOptions options, Credit credit) {
-        Answer<List<TopicPartition>> partitions = partitions(options.right(), options.partitions());
+    public CallResult<Subscription> open(SubscribeOptions options, Credit credit) {
+        CallResult<List<TopicPartition>> partitions =
+                partitions(options.permission(), options.partitions());
         // Before the positions, so that a topic that is recreated meanwhile ends the subscription.
         MetadataImage image = metadata.image();
         return partitions
@@ -160,7 +167,7 @@ public final class Subscriptions {
     }
 
     /** The partitions of a recreated topic start as {@code on_reset} specifies. */
-    private Answer<Subscription> resume(
+    private CallResult<Subscription> resume(
             SubscribeOptions options,
             Credit credit,
             StartPosition.At at,
@@ -168,7 +175,7 @@ public final class Subscriptions {
             MetadataImage image) {
         List<TopicPartition> recreated =
                 partitions.stream()
-                        .filter(each -> at.token().objection(each.topic(), image) != null)
+                        .filter(each -> at.token().rejection(each.topic(), image) != null)
                         .toList();
         StartPosition restart =
                 options.onReset() == OnReset.LATEST
@@ -183,7 +190,7 @@ public final class Subscriptions {
                                                 .restartingAt(starts)));
     }
 
-    private Answer<Subscription> openTable(
+    private CallResult<Subscription> openTable(
             SubscribeOptions options, Credit credit, List<TopicPartition> partitions) {
         return tables.open(partitions, options.isolation())
                 .flatMap(parts ->
@@ -206,7 +213,7 @@ public final class Subscriptions {
     }
 
     /** The current image, or an error for the client if there is no metadata yet. */
-    public Answer<MetadataImage> known() {
+    public CallResult<MetadataImage> known() {
         return metadata.known();
     }
 

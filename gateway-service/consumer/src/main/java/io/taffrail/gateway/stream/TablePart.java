@@ -30,9 +30,10 @@ public interface TablePart {
 
     /**
      * The latest record of one encoding of a key.
+     *
      * @param key the stored key, or null if it must be read from the record
      * @param rowTimestampMs the timestamp of the row's record in this partition; -1 if the row is
-     * deleted there
+     *     deleted there
      */
     record StoredEncoding(long offset, byte @Nullable [] key, long rowTimestampMs) {}
 

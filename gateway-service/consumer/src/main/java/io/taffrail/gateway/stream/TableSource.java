@@ -1,6 +1,6 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -14,12 +14,12 @@ public interface TableSource {
     /** For a gateway without tables. */
     TableSource NONE =
             (partitions, isolation) ->
-                    Answer.refused(ErrorCode.INVALID_REQUEST, "tables are not available here");
+                    CallResult.failure(ErrorCode.INVALID_REQUEST, "tables are not available here");
 
     /**
      * Waits until the tables include everything that was written before the call, and returns them.
      */
-    Answer<Map<TopicPartition, TablePart>> open(
+    CallResult<Map<TopicPartition, TablePart>> open(
             List<TopicPartition> partitions, Isolation isolation);
 
     /** Uses the topic's own cleanup policy, or else the default. */

@@ -24,7 +24,7 @@ final class TopicGrowth {
     }
 
     /** Whether the partition count has changed. Any thread. */
-    boolean isThere() {
+    boolean hasChanged() {
         return partitions() != followed;
     }
 

@@ -41,9 +41,10 @@ public final class Wakeup {
 
     /**
      * Becomes idle, unless a signal is pending.
+     *
      * @return false if a signal is pending, so that the work must continue
      */
-    boolean rest() {
+    boolean tryIdle() {
         if (state.compareAndSet(State.WORKING, State.RESTING)) {
             return true;
         }
@@ -57,7 +58,7 @@ public final class Wakeup {
     void await() {
         Thread worker = Thread.currentThread();
         resume = () -> LockSupport.unpark(worker);
-        if (!rest()) {
+        if (!tryIdle()) {
             return;
         }
         while (state.get() == State.RESTING && !worker.isInterrupted()) {

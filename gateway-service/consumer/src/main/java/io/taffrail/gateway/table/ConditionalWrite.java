@@ -1,6 +1,6 @@
 package io.taffrail.gateway.table;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
@@ -12,11 +12,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One write that depends on the latest record of its key. Others may write after the lookup, so the
  * partition's leader decides, and the key is looked up again if it has changed.
+ *
  * @param partitions all partitions of the topic
  */
 public record ConditionalWrite(
         TableReader reader,
-        OpenTransactions transactions,
+        OpenTransactionWaiter transactions,
         List<TopicPartition> partitions,
         TableKey key,
         Request request) {
@@ -30,7 +31,7 @@ public record ConditionalWrite(
         boolean allows(@Nullable TableRecord latest);
 
         /** Sends the record that follows {@code latest} to {@link TableKey#partitionAfter}. */
-        CompletableFuture<Answer<AppendOutcome>> append(
+        CompletableFuture<CallResult<AppendOutcome>> append(
                 @Nullable TableRecord latest, AppendCondition condition);
     }
 
@@ -51,7 +52,7 @@ public record ConditionalWrite(
     public record Contended() implements Outcome {}
 
     /** After a rejection, the record may or may not be stored. */
-    public CompletableFuture<Answer<Outcome>> run() {
+    public CompletableFuture<CallResult<Outcome>> run() {
         return attempt(1, Map.of())
                 .thenCompose(response ->
                         response.thenRequest(outcome ->
@@ -59,7 +60,7 @@ public record ConditionalWrite(
     }
 
     /** An open transaction of any key hides later writes, even acknowledged ones. */
-    private CompletableFuture<Answer<Outcome>> confirm() {
+    private CompletableFuture<CallResult<Outcome>> confirm() {
         return transactions
                 .awaitAll(partitions)
                 .thenCompose(response ->
@@ -67,7 +68,7 @@ public record ConditionalWrite(
                                 hidden.isPresent() ? done(hidden.get()) : attempt(1, Map.of())));
     }
 
-    private CompletableFuture<Answer<Outcome>> attempt(
+    private CompletableFuture<CallResult<Outcome>> attempt(
             int attempt, Map<TopicPartition, Long> atLeast) {
         return attempt > ATTEMPTS_MAX
                 ? done(new Contended())
@@ -75,7 +76,7 @@ public record ConditionalWrite(
                         .thenCompose(lookup -> lookup.thenRequest(found -> append(found, attempt)));
     }
 
-    private CompletableFuture<Answer<Outcome>> append(KeyLookup found, int attempt) {
+    private CompletableFuture<CallResult<Outcome>> append(KeyLookup found, int attempt) {
         TableRecord latest = found.latest();
         if (!request.allows(latest)) {
             return done(new NotAllowed(latest));
@@ -93,20 +94,20 @@ public record ConditionalWrite(
                                 outcome -> onOutcome(outcome, found, partition, attempt)));
     }
 
-    private CompletableFuture<Answer<Outcome>> onOutcome(
+    private CompletableFuture<CallResult<Outcome>> onOutcome(
             AppendOutcome outcome, KeyLookup found, TopicPartition partition, int attempt) {
         return switch (outcome) {
             case AppendOutcome.Appended appended ->
                     done(new Written(found, partition.partition(), appended));
             case AppendOutcome.Changed(long offset) ->
                     retry(partition, offset, attempt, Map.of(partition, offset + 1));
-            case AppendOutcome.LookAgain() ->
+            case AppendOutcome.ReadAgain() ->
                     retry(partition, found.searchedTo(partition), attempt, Map.of());
         };
     }
 
     /** The leader compares with records of open transactions too, which may yet be aborted. */
-    private CompletableFuture<Answer<Outcome>> retry(
+    private CompletableFuture<CallResult<Outcome>> retry(
             TopicPartition partition, long offset, int attempt, Map<TopicPartition, Long> atLeast) {
         return transactions
                 .awaitEnd(partition, offset)
@@ -117,7 +118,7 @@ public record ConditionalWrite(
                                         : attempt(attempt + 1, atLeast)));
     }
 
-    private static CompletableFuture<Answer<Outcome>> done(Outcome outcome) {
-        return CompletableFuture.completedFuture(Answer.of(outcome));
+    private static CompletableFuture<CallResult<Outcome>> done(Outcome outcome) {
+        return CompletableFuture.completedFuture(CallResult.of(outcome));
     }
 }

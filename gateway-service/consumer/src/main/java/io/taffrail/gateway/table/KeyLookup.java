@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of looking up a key in a table.
+ *
  * @param records the latest record of each partition that has the key, newest first. Producers of
- * different libraries may send a key to different partitions
+ *     different libraries may send a key to different partitions
  * @param tables the partitions as they were at the lookup
  */
 public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart> tables) {
@@ -32,7 +33,7 @@ public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart
     }
 
     /** Whether the record was in the log at the lookup, and is not among its results. */
-    boolean hasPassedOver(StoredKey key) {
+    boolean hasSkipped(StoredKey key) {
         return tables.keySet().stream()
                         .anyMatch(each ->
                                 each.partition() == key.partition()

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.table;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogEnds {
 
-    private final Supplier<CompletableFuture<Answer<Map<TopicPartition, Long>>>> query;
+    private final Supplier<CompletableFuture<CallResult<Map<TopicPartition, Long>>>> query;
     private final Executor executor;
-    private @Nullable CompletableFuture<Answer<Map<TopicPartition, Long>>> next;
+    private @Nullable CompletableFuture<CallResult<Map<TopicPartition, Long>>> next;
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
 
     LogEnds(
-            Supplier<CompletableFuture<Answer<Map<TopicPartition, Long>>>> query,
+            Supplier<CompletableFuture<CallResult<Map<TopicPartition, Long>>>> query,
             Executor executor) {
         this.query = query;
         this.executor = executor;
     }
 
     /** The end offsets as of some moment after the call. */
-    synchronized CompletableFuture<Answer<Map<TopicPartition, Long>>> ask() {
+    synchronized CompletableFuture<CallResult<Map<TopicPartition, Long>>> request() {
         if (next == null) {
             next = last.handle((_, _) -> true).thenComposeAsync(_ -> send(), executor);
             last = next;
@@ -35,7 +35,7 @@ final class LogEnds {
         return next.copy();
     }
 
-    private CompletableFuture<Answer<Map<TopicPartition, Long>>> send() {
+    private CompletableFuture<CallResult<Map<TopicPartition, Long>>> send() {
         synchronized (this) {
             next = null;
         }

@@ -29,7 +29,7 @@ final class PartitionTable {
 
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile long position;
-    private volatile boolean isOver;
+    private volatile boolean isEnded;
     private boolean isComplete = true;
     private long sweptOffset;
 
@@ -49,12 +49,13 @@ final class PartitionTable {
 
     /**
      * Applies the next records.
+     *
      * @param keepsTombstones whether other partitions may have records that a tombstone deletes
      * @return false if there is no memory for their keys
      */
     synchronized boolean take(Read.Records records, boolean keepsTombstones, KeyVersions keys)
             throws CorruptBatchException {
-        if (isOver) {
+        if (isEnded) {
             return true;
         }
         boolean[] fits = {true};
@@ -73,7 +74,7 @@ final class PartitionTable {
             return true;
         }
         KeyHash hash = KeyHash.of(keys.identity(key, record));
-        if (keys.areSeveral()) {
+        if (keys.hasSeveralEncodings()) {
             encodings = encodings == null ? new KeyEncodings(hasRoom, space) : encodings;
             if (!encodings.take(hash, record)) {
                 return false;
@@ -101,7 +102,7 @@ final class PartitionTable {
      * record that another partition is about to read.
      */
     synchronized void removeTombstones(Predicate<KeyHash> isNeeded) {
-        if (!isOver) {
+        if (!isEnded) {
             index.removeTombstones(
                     sweptOffset,
                     key -> {
@@ -145,7 +146,7 @@ final class PartitionTable {
 
     /** Marks the table as no longer read, and releases all waiters. */
     void end() {
-        isOver = true;
+        isEnded = true;
         wake();
     }
 
@@ -164,7 +165,7 @@ final class PartitionTable {
     }
 
     private boolean isDue(long offset) {
-        return isOver || position >= offset;
+        return isEnded || position >= offset;
     }
 
     private void wake() {

@@ -4,8 +4,8 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
 import java.util.concurrent.CompletableFuture;
@@ -24,12 +24,12 @@ final class TableFeed {
 
     private static final int CATCH_UP_BYTES = 1 << 20;
 
-    private final TopicTable table;
+    private final CompactedTopicTable table;
     private final PartitionReader reader;
     private final Scheduler scheduler;
     private CompletableFuture<?> lastCatchUp = CompletableFuture.completedFuture(true);
 
-    TableFeed(TopicTable table, PartitionReader reader, Scheduler scheduler) {
+    TableFeed(CompactedTopicTable table, PartitionReader reader, Scheduler scheduler) {
         this.table = table;
         this.reader = reader;
         this.scheduler = scheduler;
@@ -61,7 +61,7 @@ final class TableFeed {
                 .thenAcceptAsync(read -> onRead(partition, read, failures), scheduler)
                 .exceptionally(e -> {
                     LOG.error("cannot read {} into its table", partition, e);
-                    table.fail(new Rejected(ErrorCode.UNKNOWN_SERVER_ERROR, e.toString()));
+                    table.fail(new Rejection(ErrorCode.UNKNOWN_SERVER_ERROR, e.toString()));
                     return null;
                 });
     }
@@ -95,7 +95,7 @@ final class TableFeed {
                         scheduler);
     }
 
-    private void onFailure(TopicPartition partition, Rejected why, int failures) {
+    private void onFailure(TopicPartition partition, Rejection why, int failures) {
         if (Read.isRetriable(why)) {
             retry(partition, failures + 1);
         } else {

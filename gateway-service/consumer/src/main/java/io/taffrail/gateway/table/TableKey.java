@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored keys that a request may refer to.
+ *
  * @param forms the byte forms that this key may have in the log; a new record uses the first
  * @param numbers alternative keys, a long and an int, that apply if this key has no record
  */

@@ -24,7 +24,7 @@ final class TableMemory {
         return before + bytes <= bytesMax;
     }
 
-    void giveBack(long bytes) {
+    void release(long bytes) {
         taken.addAndGet(-bytes);
     }
 

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.table;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
@@ -11,8 +11,8 @@ import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.stream.TablePart.StoredEncoding;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
@@ -86,55 +86,55 @@ public final class TableReader implements StoredKeys {
     }
 
     /** The expected location of a record. */
-    private record Place(
+    private record Location(
             UUID topicId, TopicPartition partition, long offset, byte[] key, TablePart table) {}
 
     /**
      * @param partitions all partitions of the topic
      * @param atLeast offsets that the lookup must reach, even beyond the end offsets that the
-     * leaders report
+     *     leaders report
      */
-    public CompletableFuture<Answer<KeyLookup>> find(
+    public CompletableFuture<CallResult<KeyLookup>> find(
             List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
         return new Lookup(partitions, key, atLeast).attempt();
     }
 
     @Override
-    public Answer<Rows> open(TopicImage topic) {
+    public CallResult<Rows> open(TopicImage topic) {
         List<TopicPartition> partitions =
                 topic.partitions().stream()
                         .map(each -> new TopicPartition(topic.name(), each.partition()))
                         .toList();
-        return tables.now(partitions, Map.of(), isolation)
+        return tables.upToDate(partitions, Map.of(), isolation)
                 .join()
                 .map(parts -> key -> encodings(topic.id(), parts, key));
     }
 
     /** The encodings of a key that a lookup has skipped, and that compaction retains. Blocks. */
-    public Answer<List<StoredKey>> superseded(UUID topicId, KeyLookup found, byte[] key) {
+    public CallResult<List<StoredKey>> superseded(UUID topicId, KeyLookup found, byte[] key) {
         return encodings(topicId, found.tables(), key)
-                .map(all -> all.stream().filter(found::hasPassedOver).toList());
+                .map(all -> all.stream().filter(found::hasSkipped).toList());
     }
 
-    private record Located(Place place, StoredEncoding encoding) {
+    private record Located(Location location, StoredEncoding encoding) {
         static final Comparator<Located> BY_TIME =
                 Comparator.comparingLong((Located each) -> each.encoding.rowTimestampMs())
-                        .thenComparingLong(each -> each.place.offset())
-                        .thenComparingInt(each -> each.place.partition().partition());
+                        .thenComparingLong(each -> each.location.offset())
+                        .thenComparingInt(each -> each.location.partition().partition());
     }
 
-    private Answer<List<StoredKey>> encodings(
+    private CallResult<List<StoredKey>> encodings(
             UUID topicId, Map<TopicPartition, TablePart> parts, byte[] key) {
         List<Located> all = new ArrayList<>();
         parts.forEach((partition, table) -> {
             for (StoredEncoding each : table.encodings(key)) {
                 all.add(
                         new Located(
-                                new Place(topicId, partition, each.offset(), key, table), each));
+                                new Location(topicId, partition, each.offset(), key, table), each));
             }
         });
         if (all.size() >= KeyEncodings.PER_ROW_MAX) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.INVALID_RECORD,
                     ("the latest key schema merges at least %d stored keys into this row, but the limit"
                                     + " is %d: register a version that has the fields that distinguish them")
@@ -144,34 +144,36 @@ public final class TableReader implements StoredKeys {
         List<StoredKey> keys = new ArrayList<>();
         for (Located each : all) {
             switch (stored(each)) {
-                case Answer.Given<Optional<StoredKey>>(var found) -> found.ifPresent(keys::add);
-                case Answer.Refused<Optional<StoredKey>>(Rejected why) -> {
-                    return Answer.refused(why);
+                case CallResult.Success<Optional<StoredKey>>(var found) ->
+                        found.ifPresent(keys::add);
+                case CallResult.Failure<Optional<StoredKey>>(Rejection why) -> {
+                    return CallResult.failure(why);
                 }
             }
         }
-        return Answer.of(keys);
+        return CallResult.of(keys);
     }
 
     /** Empty if retention has deleted the record. */
-    private Answer<Optional<StoredKey>> stored(Located located) {
-        Place place = located.place();
-        int partition = place.partition().partition();
+    private CallResult<Optional<StoredKey>> stored(Located located) {
+        Location location = located.location();
+        int partition = location.partition().partition();
         byte[] known = located.encoding().key();
         if (known != null) {
-            return Answer.of(Optional.of(new StoredKey(partition, place.offset(), known, null)));
+            return CallResult.of(
+                    Optional.of(new StoredKey(partition, location.offset(), known, null)));
         }
-        return readAll(List.of(place))
+        return readAll(List.of(location))
                 .join()
                 .map(List::getFirst)
                 .flatMap(found -> {
                     if (!found.isExpected()) {
-                        tables.discard(place.partition().topic());
-                        return Answer.refused(
+                        tables.discard(location.partition().topic());
+                        return CallResult.failure(
                                 ErrorCode.LEADER_NOT_AVAILABLE,
                                 "the key's record was compacted during the lookup: retry");
                     }
-                    return Answer.of(
+                    return CallResult.of(
                             Optional.ofNullable(found.record()).map(TableRecord::storedKey));
                 });
     }
@@ -192,28 +194,28 @@ public final class TableReader implements StoredKeys {
             this.atLeast = atLeast;
         }
 
-        CompletableFuture<Answer<KeyLookup>> attempt() {
+        CompletableFuture<CallResult<KeyLookup>> attempt() {
             if (++attempts > ATTEMPTS_MAX) {
                 return CompletableFuture.completedFuture(
-                        Answer.refused(
+                        CallResult.failure(
                                 ErrorCode.LEADER_NOT_AVAILABLE,
                                 "the record is changing faster than it can be read: retry"));
             }
             UUID topicId = tables.topicId(topic);
-            return tables.now(partitions, atLeast, isolation)
+            return tables.upToDate(partitions, atLeast, isolation)
                     .thenCompose(opened ->
                             opened.thenRequest(
                                     parts -> topicId == null ? attempt() : read(topicId, parts)));
         }
 
-        private CompletableFuture<Answer<KeyLookup>> read(
+        private CompletableFuture<CallResult<KeyLookup>> read(
                 UUID topicId, Map<TopicPartition, TablePart> parts) {
-            return readAll(places(topicId, parts, key.candidates()))
+            return readAll(locations(topicId, parts, key.candidates()))
                     .thenCompose(response ->
                             response.fold(found -> onRead(topicId, parts, found), this::onFailure));
         }
 
-        private CompletableFuture<Answer<KeyLookup>> onRead(
+        private CompletableFuture<CallResult<KeyLookup>> onRead(
                 UUID topicId, Map<TopicPartition, TablePart> parts, List<Found> found) {
             // Fetches name the topic, which may have been recreated meanwhile.
             if (found.stream().allMatch(Found::isExpected)
@@ -224,7 +226,7 @@ public final class TableReader implements StoredKeys {
                                 .sorted(TableRecord.BY_TIME.reversed())
                                 .toList();
                 return CompletableFuture.completedFuture(
-                        Answer.of(key.choose(new KeyLookup(records, parts))));
+                        CallResult.of(key.choose(new KeyLookup(records, parts))));
             }
             // Compaction has removed a record that has since been replaced, or the log has lost
             // records that the table has.
@@ -234,93 +236,95 @@ public final class TableReader implements StoredKeys {
             return attempt();
         }
 
-        private CompletableFuture<Answer<KeyLookup>> onFailure(Rejected why) {
+        private CompletableFuture<CallResult<KeyLookup>> onFailure(Rejection why) {
             return attempts < ATTEMPTS_MAX && Read.isRetriable(why)
                     ? scheduler.after(BACKOFF.delayMs(attempts), this::attempt)
-                    : CompletableFuture.completedFuture(Answer.refused(why));
+                    : CompletableFuture.completedFuture(CallResult.failure(why));
         }
     }
 
-    private static List<Place> places(
+    private static List<Location> locations(
             UUID topicId, Map<TopicPartition, TablePart> parts, List<byte[]> keys) {
-        List<Place> places = new ArrayList<>();
+        List<Location> locations = new ArrayList<>();
         parts.forEach((partition, table) -> {
             Set<Long> offsets = new HashSet<>();
             for (byte[] key : keys) {
                 long offset = table.latestOffset(ByteBuffer.wrap(key));
                 // The encodings of one key with several schema versions share a row.
                 if (offset != TablePart.NONE && offsets.add(offset)) {
-                    places.add(new Place(topicId, partition, offset, key, table));
+                    locations.add(new Location(topicId, partition, offset, key, table));
                 }
             }
         });
-        return places;
+        return locations;
     }
 
     /**
      * The record at a location.
+     *
      * @param isExpected false if there is a different record, or if the record is unexpectedly
-     * missing
+     *     missing
      */
     private record Found(@Nullable TableRecord record, boolean isExpected) {}
 
     /** Reads sequentially, because a key rarely has more than one location. */
-    private CompletableFuture<Answer<List<Found>>> readAll(List<Place> places) {
-        CompletableFuture<Answer<List<Found>>> all =
-                CompletableFuture.completedFuture(Answer.of(List.of()));
-        for (Place place : places) {
-            all = all.thenCompose(before -> before.thenRequest(found -> readNext(found, place)));
+    private CompletableFuture<CallResult<List<Found>>> readAll(List<Location> locations) {
+        CompletableFuture<CallResult<List<Found>>> all =
+                CompletableFuture.completedFuture(CallResult.of(List.of()));
+        for (Location location : locations) {
+            all = all.thenCompose(before -> before.thenRequest(found -> readNext(found, location)));
         }
         return all;
     }
 
-    private CompletableFuture<Answer<List<Found>>> readNext(List<Found> before, Place place) {
-        return new ReadCursor(reader, place.partition(), place.offset())
+    private CompletableFuture<CallResult<List<Found>>> readNext(
+            List<Found> before, Location location) {
+        return new ReadCursor(reader, location.partition(), location.offset())
                 .read(FETCH_BYTES, 0)
                 .thenApplyAsync(
                         read ->
-                                found(place, read)
+                                found(location, read)
                                         .map(next ->
                                                 Stream.concat(before.stream(), Stream.of(next))
                                                         .toList()),
                         scheduler);
     }
 
-    private Answer<Found> found(Place place, Read read) {
+    private CallResult<Found> found(Location location, Read read) {
         return switch (read) {
-            case Read.Records records -> read(place, records);
-            case Read.CaughtUp _ -> Answer.of(new Found(null, false));
+            case Read.Records records -> read(location, records);
+            case Read.CaughtUp _ -> CallResult.of(new Found(null, false));
             // Retention has deleted it, as with cleanup.policy=compact,delete.
-            case Read.OutOfRange _ -> Answer.of(new Found(null, true));
-            case Read.Failure failure -> Answer.refused(failure.why());
+            case Read.OutOfRange _ -> CallResult.of(new Found(null, true));
+            case Read.Failure failure -> CallResult.failure(failure.why());
         };
     }
 
-    private Answer<Found> read(Place place, Read.Records records) {
+    private CallResult<Found> read(Location location, Read.Records records) {
         try {
             FetchedChunk chunk = FetchedChunk.of(records, schemas);
             TableRecord[] found = {null};
             chunk.walk((index, record) -> {
                 boolean isIt =
                         index == 0
-                                && record.offset() == place.offset()
-                                && place.table().hasKey(record, ByteBuffer.wrap(place.key()));
+                                && record.offset() == location.offset()
+                                && location.table().hasKey(record, ByteBuffer.wrap(location.key()));
                 if (isIt) {
                     found[0] =
                             new TableRecord(
-                                    place.topicId(),
-                                    place.partition(),
-                                    place.offset(),
+                                    location.topicId(),
+                                    location.partition(),
+                                    location.offset(),
                                     Objects.requireNonNull(copy(record.key())),
                                     copy(LastHeader.of(record, SchemaHeader.nameBytes(true))),
-                                    place.key(),
+                                    location.key(),
                                     record.timestamp(),
                                     chunk);
                 }
             });
-            return Answer.of(new Found(found[0], found[0] != null));
+            return CallResult.of(new Found(found[0], found[0] != null));
         } catch (CorruptBatchException e) {
-            return Answer.refused(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+            return CallResult.failure(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
         }
     }
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The latest record of a key in one partition.
+ *
  * @param key the stored key
  * @param keyHeader the header with the key's schema id, or null
  * @param candidate the form of the key with which the record was found

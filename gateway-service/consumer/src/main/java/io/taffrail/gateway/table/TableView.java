@@ -173,7 +173,7 @@ final class TableView {
          */
         private boolean isDefaultPartition(ByteBuffer key) {
             // With several schema versions, each of the key's encodings has its own partition.
-            if (keys.areSeveral()) {
+            if (keys.hasSeveralEncodings()) {
                 return false;
             }
             byte[] bytes = new byte[key.remaining()];

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
@@ -10,8 +10,8 @@ import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.stream.TableSource;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
@@ -45,8 +45,8 @@ public final class Tables implements TableSource, AutoCloseable {
     private final IndexSpace space;
     private final Clock clock;
     private final Scheduler scheduler;
-    private final TopicTable.Room room = new SharedRoom();
-    private final Map<Name, TopicTable> tables = new HashMap<>();
+    private final CompactedTopicTable.MemoryPool pool = new SharedMemoryPool();
+    private final Map<Name, CompactedTopicTable> tables = new HashMap<>();
 
     /** A topic has one table for each requested isolation level. */
     private record Name(String topic, Isolation isolation) {}
@@ -75,7 +75,7 @@ public final class Tables implements TableSource, AutoCloseable {
 
     /** Blocks, so it belongs on a virtual thread. */
     @Override
-    public Answer<Map<TopicPartition, TablePart>> open(
+    public CallResult<Map<TopicPartition, TablePart>> open(
             List<TopicPartition> partitions, Isolation isolation) {
         Map<String, List<TopicPartition>> byTopic = new LinkedHashMap<>();
         partitions.forEach(
@@ -84,43 +84,46 @@ public final class Tables implements TableSource, AutoCloseable {
         long deadlineNs = deadlineNs();
         for (var topic : byTopic.entrySet()) {
             var name = new Name(topic.getKey(), isolation);
-            var opened = now(name, topic.getValue(), Map.of(), deadlineNs).join();
-            if (!(opened instanceof Answer.Given<Map<TopicPartition, TablePart>>(var parts))) {
+            var opened = upToDate(name, topic.getValue(), Map.of(), deadlineNs).join();
+            if (!(opened
+                    instanceof CallResult.Success<Map<TopicPartition, TablePart>>(var parts))) {
                 return opened;
             }
             all.putAll(parts);
         }
-        return Answer.of(all);
+        return CallResult.of(all);
     }
 
     /**
      * The tables, including everything that was written before the call.
+     *
      * @param partitions partitions of one topic
      * @param atLeast offsets that the tables must reach, even beyond the end offsets that the
-     * leaders report
+     *     leaders report
      */
-    CompletableFuture<Answer<Map<TopicPartition, TablePart>>> now(
+    CompletableFuture<CallResult<Map<TopicPartition, TablePart>>> upToDate(
             List<TopicPartition> partitions,
             Map<TopicPartition, Long> atLeast,
             Isolation isolation) {
         var name = new Name(partitions.getFirst().topic(), isolation);
-        return now(name, partitions, atLeast, deadlineNs());
+        return upToDate(name, partitions, atLeast, deadlineNs());
     }
 
-    private CompletableFuture<Answer<Map<TopicPartition, TablePart>>> now(
+    private CompletableFuture<CallResult<Map<TopicPartition, TablePart>>> upToDate(
             Name name,
             List<TopicPartition> partitions,
             Map<TopicPartition, Long> atLeast,
             long deadlineNs) {
-        Answer<TopicTable> found = tableOf(name);
-        return found.thenRequest(table -> table.now(partitions, atLeast, deadlineNs))
-                .thenCompose(answer ->
-                        found.fold(TopicTable::isOver, _ -> false)
-                                        && isNotKnownYet(answer)
+        CallResult<CompactedTopicTable> found = tableOf(name);
+        return found.thenRequest(table -> table.upToDate(partitions, atLeast, deadlineNs))
+                .thenCompose(response ->
+                        found.fold(CompactedTopicTable::isOver, _ -> false)
+                                        && isNotKnownYet(response)
                                         && clock.nanoTime() - deadlineNs < 0
                                 ? scheduler.after(
-                                        RETRY_MS, () -> now(name, partitions, atLeast, deadlineNs))
-                                : CompletableFuture.completedFuture(answer));
+                                        RETRY_MS,
+                                        () -> upToDate(name, partitions, atLeast, deadlineNs))
+                                : CompletableFuture.completedFuture(response));
     }
 
     private long deadlineNs() {
@@ -131,8 +134,8 @@ public final class Tables implements TableSource, AutoCloseable {
      * Whether a new table might not fail in the same way: brokers learn of a new topic slightly
      * later.
      */
-    private static boolean isNotKnownYet(Answer<?> answer) {
-        return answer.fold(
+    private static boolean isNotKnownYet(CallResult<?> response) {
+        return response.fold(
                 _ -> false,
                 why ->
                         why.reason().isUnknownTopic()
@@ -157,26 +160,26 @@ public final class Tables implements TableSource, AutoCloseable {
         return isCompacted.test(topic);
     }
 
-    private static Rejected notCompacted(String topic) {
-        return new Rejected(
+    private static Rejection notCompacted(String topic) {
+        return new Rejection(
                 ErrorCode.INVALID_RECORD,
                 "topic "
                         + topic
                         + " is not compacted, so it cannot be read as a table: set cleanup.policy=compact on it");
     }
 
-    private Answer<TopicTable> tableOf(Name name) {
+    private CallResult<CompactedTopicTable> tableOf(Name name) {
         return metadata.topic(name.topic())
                 .flatMap(topic ->
                         isCompacted.test(name.topic())
                                 ? KeyVersions.of(schemas, name.topic())
                                         .map(keys -> tableOf(name, topic, keys))
-                                : Answer.refused(notCompacted(name.topic())));
+                                : CallResult.failure(notCompacted(name.topic())));
     }
 
-    private TopicTable tableOf(Name name, TopicImage topic, KeyVersions keys) {
-        TopicTable known;
-        TopicTable next;
+    private CompactedTopicTable tableOf(Name name, TopicImage topic, KeyVersions keys) {
+        CompactedTopicTable known;
+        CompactedTopicTable next;
         synchronized (tables) {
             known = tables.get(name);
             if (known != null
@@ -194,12 +197,12 @@ public final class Tables implements TableSource, AutoCloseable {
         return next;
     }
 
-    private TopicTable newTable(TopicImage topic, KeyVersions keys, Isolation isolation) {
-        return new TopicTable(
+    private CompactedTopicTable newTable(TopicImage topic, KeyVersions keys, Isolation isolation) {
+        return new CompactedTopicTable(
                 topic,
                 () -> partitions(topic.name()),
                 keys,
-                room,
+                pool,
                 reader.of(isolation),
                 clock,
                 scheduler);
@@ -215,14 +218,14 @@ public final class Tables implements TableSource, AutoCloseable {
                         .toList();
     }
 
-    private static void end(TopicTable table) {
-        table.fail(new Rejected(ErrorCode.LEADER_NOT_AVAILABLE, "the table was closed: retry"));
+    private static void end(CompactedTopicTable table) {
+        table.fail(new Rejection(ErrorCode.LEADER_NOT_AVAILABLE, "the table was closed: retry"));
     }
 
     /** Discards a table that no longer matches the log, which may have lost records. */
     void discard(String topic) {
         for (Isolation isolation : Isolation.values()) {
-            TopicTable known;
+            CompactedTopicTable known;
             synchronized (tables) {
                 known = tables.remove(new Name(topic, isolation));
             }
@@ -234,7 +237,7 @@ public final class Tables implements TableSource, AutoCloseable {
 
     /** Closes idle tables. Called once a second. */
     public void tick() {
-        List<TopicTable> idle = new ArrayList<>();
+        List<CompactedTopicTable> idle = new ArrayList<>();
         synchronized (tables) {
             tables.values()
                     .removeIf(table -> {
@@ -255,7 +258,7 @@ public final class Tables implements TableSource, AutoCloseable {
 
     @Override
     public void close() {
-        List<TopicTable> all;
+        List<CompactedTopicTable> all;
         synchronized (tables) {
             all = List.copyOf(tables.values());
             tables.clear();
@@ -264,12 +267,12 @@ public final class Tables implements TableSource, AutoCloseable {
     }
 
     /** The memory of all tables. Idle tables are evicted to make room for others. */
-    private final class SharedRoom implements TopicTable.Room {
+    private final class SharedMemoryPool implements CompactedTopicTable.MemoryPool {
 
         @Override
-        public boolean take(TopicTable taker, long bytes) {
+        public boolean take(CompactedTopicTable taker, long bytes) {
             while (!memory.take(bytes)) {
-                TopicTable spare = removeSpare(taker);
+                CompactedTopicTable spare = removeSpare(taker);
                 if (spare == null) {
                     return false;
                 }
@@ -279,12 +282,12 @@ public final class Tables implements TableSource, AutoCloseable {
         }
 
         @Override
-        public void giveBack(long bytes) {
-            memory.giveBack(bytes);
+        public void release(long bytes) {
+            memory.release(bytes);
         }
 
         @Override
-        public String bound() {
+        public String describeLimit() {
             return "the tables of this gateway are limited to "
                     + memory.bytesMax()
                     + " bytes, about 50 per key: "
@@ -297,7 +300,7 @@ public final class Tables implements TableSource, AutoCloseable {
         }
     }
 
-    private @Nullable TopicTable removeSpare(TopicTable taker) {
+    private @Nullable CompactedTopicTable removeSpare(CompactedTopicTable taker) {
         synchronized (tables) {
             Name longest = null;
             int idleTicks = SPARE_TICKS - 1;

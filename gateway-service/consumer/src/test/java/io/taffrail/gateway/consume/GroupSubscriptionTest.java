@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.MemoryGroups;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Encoding;
@@ -62,7 +62,7 @@ class GroupSubscriptionTest {
                         UUID::randomUUID);
         var options =
                 new SubscribeOptions(
-                        new ReadRight(CallerAccess.unlimited(), List.of("orders"), GROUP),
+                        new ReadPermission(CallerAccess.unlimited(), List.of("orders"), GROUP),
                         List.of(),
                         new StartPosition.Earliest(),
                         Encoding.auto(Framing.LINE),
@@ -132,10 +132,10 @@ class GroupSubscriptionTest {
     private void write(String value) {
         var writer = new BatchWriter(Compression.NONE, 10_000);
         writer.append(1000, null, value.getBytes(), List.of());
-        cluster.produce(ORDERS, writer.build(), Acks.ALL, 1000).join();
+        cluster.produce(ORDERS, writer.build(), ProduceAcks.ALL, 1000).join();
     }
 
-    private final class Notes implements GroupSubscription.Notices {
+    private final class Notes implements GroupSubscription.AssignmentListener {
 
         @Override
         public void assigned(Set<TopicPartition> partitions, ResumeToken position) {

@@ -116,10 +116,10 @@ class MemberPartitionsTest {
         Lease lease = readingAt(10);
         partitions.transactionFailed(lease.mark().at(12));
 
-        assertThat(partitions.objectionAfterFailure(lease.mark().at(13))).isNotNull();
-        assertThat(partitions.objectionAfterFailure(lease.mark().at(12))).isNull();
+        assertThat(partitions.rejectionAfterFailure(lease.mark().at(13))).isNotNull();
+        assertThat(partitions.rejectionAfterFailure(lease.mark().at(12))).isNull();
         partitions.acknowledge(lease, 12);
-        assertThat(partitions.objectionAfterFailure(lease.mark().at(13))).isNull();
+        assertThat(partitions.rejectionAfterFailure(lease.mark().at(13))).isNull();
     }
 
     @Test

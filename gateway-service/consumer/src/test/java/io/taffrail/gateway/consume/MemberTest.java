@@ -11,7 +11,7 @@ import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.Subscriptions;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A member's waits, in virtual time. */
-class MemberTest implements Transport {
+class MemberTest implements MemberTransport {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     private final MemoryCluster cluster = new MemoryCluster();
@@ -105,7 +105,7 @@ class MemberTest implements Transport {
     }
 
     @Override
-    public void failed(Rejected why) {
+    public void failed(Rejection why) {
         throw new AssertionError(why);
     }
 

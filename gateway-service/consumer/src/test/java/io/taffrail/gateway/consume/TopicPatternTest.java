@@ -57,7 +57,7 @@ class TopicPatternTest {
     @MethodSource("endless")
     void endlessBacktrackingIsRejectedAlsoWhenItReadsNoCharacter(String pattern) {
         assertThatThrownBy(() -> new TopicPattern(pattern).newMatcher().test(LONG_NAME))
-                .isInstanceOf(PullRefused.class)
+                .isInstanceOf(PullRejectedException.class)
                 .hasMessageContainingAll(pattern, "5005000 steps", LONG_NAME, "list the topics");
     }
 

@@ -1,14 +1,14 @@
 package io.taffrail.gateway.delivery;
 
-import static io.taffrail.gateway.delivery.Outcome.DELIVERED;
-import static io.taffrail.gateway.delivery.Outcome.FAILED;
-import static io.taffrail.gateway.delivery.Outcome.OVERLOADED;
-import static io.taffrail.gateway.delivery.Outcome.THROTTLED;
-import static io.taffrail.gateway.delivery.Outcome.UNREACHABLE;
+import static io.taffrail.gateway.delivery.AttemptOutcome.DELIVERED;
+import static io.taffrail.gateway.delivery.AttemptOutcome.FAILED;
+import static io.taffrail.gateway.delivery.AttemptOutcome.OVERLOADED;
+import static io.taffrail.gateway.delivery.AttemptOutcome.THROTTLED;
+import static io.taffrail.gateway.delivery.AttemptOutcome.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -21,7 +21,7 @@ class DeliveryPolicyTest {
 
     private static final int SEEDS = 100;
     private static final Retries RETRIES = new Retries(1_000, 60_000, 5);
-    private static final List<Outcome> FAILURES =
+    private static final List<AttemptOutcome> FAILURES =
             List.of(FAILED, OVERLOADED, THROTTLED, UNREACHABLE);
 
     private final DeliveryPolicy policy = new DeliveryPolicy(32);
@@ -45,7 +45,8 @@ class DeliveryPolicyTest {
     void anOutageOfAnyKindSpendsNoAttemptsAndSendsFewRequests() {
         forSeeds(random -> {
             var webhook = new SimulatedWebhook(random, 5_000, 2 + random.nextInt(200));
-            List<Outcome> kinds = random.nextBoolean() ? FAILURES : List.of(any(random, FAILURES));
+            List<AttemptOutcome> kinds =
+                    random.nextBoolean() ? FAILURES : List.of(any(random, FAILURES));
             long outageMs = 1_000 + random.nextInt(3_600_000);
             webhook.runFor(random.nextInt(500), _ -> DELIVERED);
             int before = webhook.requestTimes.size();
@@ -83,7 +84,7 @@ class DeliveryPolicyTest {
     void aBadRecordThatBlocksAllOthersIsDeadLetteredEvenAfterAnOutage() {
         forSeeds(random -> {
             var webhook = new SimulatedWebhook(random, 1 + random.nextInt(5), 1);
-            Outcome outage = any(random, List.of(OVERLOADED, THROTTLED, UNREACHABLE));
+            AttemptOutcome outage = any(random, List.of(OVERLOADED, THROTTLED, UNREACHABLE));
             webhook.runFor(random.nextInt(60_000), _ -> outage);
             assertThat(webhook.attemptsSpent).isZero();
 
@@ -103,7 +104,7 @@ class DeliveryPolicyTest {
                             IntStream.rangeClosed(first, first + random.nextInt(10))
                                     .boxed()
                                     .toList());
-            Outcome failure = any(random, List.of(FAILED, OVERLOADED));
+            AttemptOutcome failure = any(random, List.of(FAILED, OVERLOADED));
 
             webhook.runToEnd(record -> bad.contains(record) ? failure : DELIVERED);
 
@@ -152,7 +153,7 @@ class DeliveryPolicyTest {
                         random.nextInt(3_000),
                         _ ->
                                 random.nextDouble() < failing
-                                        ? any(random, List.of(Outcome.values()))
+                                        ? any(random, List.of(AttemptOutcome.values()))
                                         : DELIVERED);
             }
 
@@ -170,18 +171,18 @@ class DeliveryPolicyTest {
         assertThat(webhook.deadLettered).hasSizeGreaterThan(3_500);
     }
 
-    private Verdict send(int offset, Outcome outcome, long retryAfterMs) {
+    private Settlement send(int offset, AttemptOutcome outcome, long retryAfterMs) {
         return policy.finish(
-                policy.start(new RecordId(0, offset), 1), outcome, retryAfterMs, RETRIES, 0);
+                policy.start(new WebhookRecordId(0, offset), 1), outcome, retryAfterMs, RETRIES, 0);
     }
 
     @Test
     void aRecordThatTimesOutSpendsAnAttemptOnlyAfterAnotherSuccess() {
-        assertThat(send(0, OVERLOADED, 0)).isNotEqualTo(Verdict.RELEASE);
+        assertThat(send(0, OVERLOADED, 0)).isNotEqualTo(Settlement.RELEASE);
         send(1, DELIVERED, 0);
 
-        assertThat(send(0, OVERLOADED, 0)).isEqualTo(Verdict.RELEASE);
-        assertThat(send(0, OVERLOADED, 0)).isNotEqualTo(Verdict.RELEASE);
+        assertThat(send(0, OVERLOADED, 0)).isEqualTo(Settlement.RELEASE);
+        assertThat(send(0, OVERLOADED, 0)).isNotEqualTo(Settlement.RELEASE);
     }
 
     @Test
@@ -191,7 +192,7 @@ class DeliveryPolicyTest {
 
         int started = 0;
         while (policy.mayStart(0)) {
-            policy.start(new RecordId(1, started++), 1);
+            policy.start(new WebhookRecordId(1, started++), 1);
         }
 
         assertThat(started).isEqualTo(16);
@@ -210,7 +211,7 @@ class DeliveryPolicyTest {
     void onlyA2xxStatusDelivers() {
         assertThat(
                         IntStream.range(100, 600)
-                                .filter(status -> Outcome.ofStatus(status) == DELIVERED))
+                                .filter(status -> AttemptOutcome.ofStatus(status) == DELIVERED))
                 .isEqualTo(IntStream.range(200, 300).boxed().toList());
     }
 }

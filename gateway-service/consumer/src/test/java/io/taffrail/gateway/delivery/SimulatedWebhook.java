@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.delivery.DeliveryPolicy.Request;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,12 +68,12 @@ final class SimulatedWebhook {
         return deliveryCounts.length - accepted.size() - deadLettered.size();
     }
 
-    void runToEnd(IntFunction<Outcome> endpoint) {
+    void runToEnd(IntFunction<AttemptOutcome> endpoint) {
         runFor(HOURS_MAX * 3_600_000, endpoint);
         assertThat(unfinished()).as("unfinished records").isZero();
     }
 
-    void runFor(long durationMs, IntFunction<Outcome> endpoint) {
+    void runFor(long durationMs, IntFunction<AttemptOutcome> endpoint) {
         long endMs = nowMs + durationMs;
         while (nowMs < endMs && unfinished() > 0) {
             if (policy.startCheck(nowMs)) {
@@ -90,28 +90,28 @@ final class SimulatedWebhook {
         }
     }
 
-    private void check(Outcome outcome) {
+    private void check(AttemptOutcome outcome) {
         assertThat(inFlight).isZero();
         checks++;
-        isCheckAccepted = outcome == Outcome.DELIVERED;
+        isCheckAccepted = outcome == AttemptOutcome.DELIVERED;
         events.add(new Event(nowMs + 1, () -> policy.finishCheck(outcome, 0, nowMs)));
     }
 
-    private void send(int record, IntFunction<Outcome> endpoint) {
+    private void send(int record, IntFunction<AttemptOutcome> endpoint) {
         assertThat(++inFlight).isLessThanOrEqualTo(concurrency);
-        Request request = policy.start(new RecordId(0, record), ++deliveryCounts[record]);
-        Outcome outcome = endpoint.apply(record);
+        Request request = policy.start(new WebhookRecordId(0, record), ++deliveryCounts[record]);
+        AttemptOutcome outcome = endpoint.apply(record);
         requestTimes.add(nowMs);
         events.add(
                 new Event(nowMs + 1 + random.nextInt(50), () -> finish(record, request, outcome)));
     }
 
-    private void finish(int record, Request request, Outcome outcome) {
+    private void finish(int record, Request request, AttemptOutcome outcome) {
         inFlight--;
-        Verdict verdict = policy.finish(request, outcome, 0, retries, nowMs);
+        Settlement verdict = policy.finish(request, outcome, 0, retries, nowMs);
         assertThat(verdict.action() == Action.ACCEPT)
                 .as("accepted after %s", outcome)
-                .isEqualTo(outcome == Outcome.DELIVERED);
+                .isEqualTo(outcome == AttemptOutcome.DELIVERED);
         switch (verdict.action()) {
             case ACCEPT -> complete(record, accepted);
             case REJECT -> {

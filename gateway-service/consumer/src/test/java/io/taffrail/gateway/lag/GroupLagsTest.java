@@ -2,9 +2,9 @@ package io.taffrail.gateway.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -97,7 +97,7 @@ class GroupLagsTest {
     @Test
     void markersAndAbortedRecordsAreNotUnread() {
         for (long producer = 1; producer <= 2; producer++) {
-            cluster.produce(FIRST, TransactionalLog.batch(producer, 0, "a"), Acks.ALL, 1_000)
+            cluster.produce(FIRST, TransactionalLog.batch(producer, 0, "a"), ProduceAcks.ALL, 1_000)
                     .join();
             cluster.endTransaction(FIRST, producer, producer == 1);
         }
@@ -159,10 +159,10 @@ class GroupLagsTest {
         write(FIRST, 1);
         write(SECOND, 1);
         var group = new GroupProgress("g", Map.of(FIRST, 0L, SECOND, 0L), Set.of());
-        cluster.refuseNextOffset(ErrorCode.LEADER_NOT_AVAILABLE);
-        assertThat(lags.of(group).join()).isInstanceOf(Answer.Refused.class);
+        cluster.rejectNextOffset(ErrorCode.LEADER_NOT_AVAILABLE);
+        assertThat(lags.of(group).join()).isInstanceOf(CallResult.Failure.class);
 
-        cluster.refuseNextOffset(ErrorCode.LEADER_NOT_AVAILABLE);
+        cluster.rejectNextOffset(ErrorCode.LEADER_NOT_AVAILABLE);
         var round = lags.of(List.of(group), List.of(), FirstUnread.ALL).join();
         assertThat(round.groups().get("g")).hasSize(1);
     }
@@ -207,9 +207,9 @@ class GroupLagsTest {
         return all.getFirst();
     }
 
-    private static <T> T given(Answer<T> answer) {
-        assertThat(answer).isInstanceOf(Answer.Given.class);
-        return ((Answer.Given<T>) answer).value();
+    private static <T> T given(CallResult<T> response) {
+        assertThat(response).isInstanceOf(CallResult.Success.class);
+        return ((CallResult.Success<T>) response).value();
     }
 
     private void write(TopicPartition partition, int count) {
@@ -222,6 +222,6 @@ class GroupLagsTest {
         var writer = new BatchWriter(Compression.NONE, 10_000);
         byte[] text = "x".getBytes(StandardCharsets.UTF_8);
         writer.append(timestampMs, text, text, List.of());
-        cluster.produce(partition, writer.build(), Acks.ALL, 1_000).join();
+        cluster.produce(partition, writer.build(), ProduceAcks.ALL, 1_000).join();
     }
 }

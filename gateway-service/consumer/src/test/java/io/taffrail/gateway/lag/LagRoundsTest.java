@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.LocalGroups.LocalGroup;
 import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.OwnGroups.OwnGroup;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.runtime.Clock;
@@ -26,7 +26,7 @@ class LagRoundsTest {
 
     private final MemoryCluster cluster = new MemoryCluster();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final Set<TopicPartition> asked = ConcurrentHashMap.newKeySet();
+    private final Set<TopicPartition> requested = ConcurrentHashMap.newKeySet();
 
     @AfterEach
     void close() {
@@ -38,7 +38,7 @@ class LagRoundsTest {
         cluster.addTopic("orders", 5);
         var committed = new TopicPartition("orders", 1);
         var assigned = new TopicPartition("orders", 3);
-        var group = new OwnGroup("billing", 1, 1, Map.of(committed, 0L), Set.of(assigned));
+        var group = new LocalGroup("billing", 1, 1, Map.of(committed, 0L), Set.of(assigned));
         new LagRounds(
                         () -> CompletableFuture.completedFuture(List.of(group)),
                         new GroupLags(listening(), new FirstUnread(cluster, cluster)),
@@ -47,21 +47,21 @@ class LagRoundsTest {
                         new LagSeries(registry, 100))
                 .tick();
         await().until(() -> registry.find("taffrail.group.lag.records").gauges().size() == 2);
-        assertThat(asked).containsExactlyInAnyOrder(committed, assigned);
+        assertThat(requested).containsExactlyInAnyOrder(committed, assigned);
     }
 
     private PartitionReader listening() {
         return new PartitionReader() {
             @Override
-            public CompletableFuture<Answer<Fetched>> fetch(
+            public CompletableFuture<CallResult<Fetched>> fetch(
                     TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
                 return cluster.fetch(partition, offset, maxBytes, maxWaitMs);
             }
 
             @Override
-            public CompletableFuture<Answer<Long>> offset(
+            public CompletableFuture<CallResult<Long>> offset(
                     TopicPartition partition, long timestampMs) {
-                asked.add(partition);
+                requested.add(partition);
                 return cluster.offset(partition, timestampMs);
             }
         };

@@ -3,7 +3,7 @@ package io.taffrail.gateway.lag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.lag.LagWatcher.Seen;
+import io.taffrail.gateway.lag.LagWatcher.Update;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.MemoryGroups;
 import io.taffrail.gateway.link.TopicPartition;
@@ -39,14 +39,14 @@ class LagWatchTest {
     void aWatcherIsServedImmediatelyAndThenOnEachTick() throws Exception {
         commit("g");
         try (var watcher = watch.watch("g")) {
-            assertThat(watcher.take()).isInstanceOf(Seen.Groups.class);
-            assertThat(((Seen.Groups) takeAfterTicks(watcher)).groups()).containsOnlyKeys("g");
+            assertThat(watcher.take()).isInstanceOf(Update.Groups.class);
+            assertThat(((Update.Groups) takeAfterTicks(watcher)).groups()).containsOnlyKeys("g");
         }
     }
 
     /** A tick is skipped if the previous round has not finished. */
-    private Seen takeAfterTicks(LagWatcher watcher) {
-        CompletableFuture<Seen> taken =
+    private Update takeAfterTicks(LagWatcher watcher) {
+        CompletableFuture<Update> taken =
                 CompletableFuture.supplyAsync(() -> take(watcher), Thread::startVirtualThread);
         await().until(() -> {
             watch.tick();
@@ -55,7 +55,7 @@ class LagWatchTest {
         return taken.join();
     }
 
-    private static Seen take(LagWatcher watcher) {
+    private static Update take(LagWatcher watcher) {
         try {
             return watcher.take();
         } catch (InterruptedException e) {
@@ -77,11 +77,11 @@ class LagWatchTest {
             commit("g" + i);
         }
         try (var all = watch.watch(null)) {
-            assertThat(((Seen.Groups) all.take()).groups()).hasSize(LagWatch.GROUPS_MAX);
+            assertThat(((Update.Groups) all.take()).groups()).hasSize(LagWatch.GROUPS_MAX);
         }
         commit("one-more");
         try (var all = watch.watch(null)) {
-            assertThat(((Seen.Nothing) all.take()).why().message())
+            assertThat(((Update.Nothing) all.take()).why().message())
                     .contains("there are 1001 groups, but watching all groups is limited to 1000");
         }
     }
@@ -93,18 +93,18 @@ class LagWatchTest {
             watch.watch("none" + i);
         }
         LagWatcher last = watch.watch("g");
-        assertThat(last.take()).isInstanceOf(Seen.Groups.class);
+        assertThat(last.take()).isInstanceOf(Update.Groups.class);
         try (var same = watch.watch("g")) {
-            assertThat(same.take()).isInstanceOf(Seen.Groups.class);
+            assertThat(same.take()).isInstanceOf(Update.Groups.class);
         }
-        try (var refused = watch.watch("other")) {
-            assertThat(((Seen.Nothing) refused.take()).why().reason())
+        try (var rejected = watch.watch("other")) {
+            assertThat(((Update.Nothing) rejected.take()).why().reason())
                     .isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
         }
         last.close();
         commit("other");
         try (var next = watch.watch("other")) {
-            assertThat(next.take()).isInstanceOf(Seen.Groups.class);
+            assertThat(next.take()).isInstanceOf(Update.Groups.class);
         }
     }
 

@@ -60,6 +60,7 @@ record PlainRecord(long offset, String key, String json, String header) {
     /**
      * A batch with a random codec, or occasionally a transaction marker, which has no records for
      * clients.
+     *
      * @param records receives the records that clients see
      */
     static ByteBuffer batch(Random random, long offset, List<PlainRecord> records) {

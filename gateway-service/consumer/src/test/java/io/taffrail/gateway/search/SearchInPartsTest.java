@@ -2,16 +2,16 @@ package io.taffrail.gateway.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.RecordFilter;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -38,22 +38,23 @@ class SearchInPartsTest {
     private final class MoodyReader implements PartitionReader {
 
         @Override
-        public CompletableFuture<Answer<Fetched>> fetch(
+        public CompletableFuture<CallResult<Fetched>> fetch(
                 TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
             if (random.nextInt(50) == 0) {
-                cluster.refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+                cluster.rejectNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             }
             return cluster.fetch(partition, offset, 1 + random.nextInt(2_000), maxWaitMs);
         }
 
         @Override
-        public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+        public CompletableFuture<CallResult<Long>> offset(
+                TopicPartition partition, long timestampMs) {
             return cluster.offset(partition, timestampMs);
         }
     }
 
     /** Accepts only a few records at a time. */
-    private final class Found implements Findings {
+    private final class Found implements MatchSink {
         final Map<TopicPartition, List<Long>> offsets = new HashMap<>();
         private List<Long> ofPartition = List.of();
 
@@ -119,7 +120,7 @@ class SearchInPartsTest {
                 while (!search.isEnded()) {
                     assertThat(search.step(found)).isNull();
                     if (random.nextInt(10) == 0) {
-                        search.letGo();
+                        search.releaseMemory();
                     }
                 }
                 from = search.progress().next().nextOffsets();
@@ -144,7 +145,7 @@ class SearchInPartsTest {
     }
 
     private void append(TopicPartition partition, ByteBuffer batch) {
-        cluster.produce(partition, batch, Acks.ALL, 0).join();
+        cluster.produce(partition, batch, ProduceAcks.ALL, 0).join();
     }
 
     @Test
@@ -167,7 +168,7 @@ class SearchInPartsTest {
         TopicPartition partition = filled("deleted", 1);
         try (Search search = begin(partition)) {
             cluster.deleteTopic("deleted").join();
-            Rejected why = null;
+            Rejection why = null;
             while (why == null) {
                 why = search.step(new Found());
             }

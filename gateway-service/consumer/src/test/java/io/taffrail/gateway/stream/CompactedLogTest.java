@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
@@ -78,7 +78,7 @@ class CompactedLogTest {
                     new StatelessReader(cluster, KnownSchemas.NONE)
                             .read(next, Map.of(), 2, 10_000, null);
             while (!reading.isEnded()) {
-                var slices = (Answer.Given<List<Slice>>) reading.read(1);
+                var slices = (CallResult.Success<List<Slice>>) reading.read(1);
                 for (Slice slice : slices.value()) {
                     slice.records().stream().mapToObj(slice.chunk()::offset).forEach(read::add);
                 }
@@ -94,7 +94,7 @@ class CompactedLogTest {
         var fetches = new SharedFetches(cluster, new FeedLimits(1_000, 1_000, 100_000));
         var options =
                 new SubscribeOptions(
-                        new ReadRight(CallerAccess.unlimited(), List.of("orders"), null),
+                        new ReadPermission(CallerAccess.unlimited(), List.of("orders"), null),
                         List.of(),
                         new StartPosition.Earliest(),
                         Encoding.auto(Framing.LINE),
@@ -128,6 +128,6 @@ class CompactedLogTest {
             byte[] text = key.getBytes(StandardCharsets.UTF_8);
             writer.append(1_000, text, text, List.of());
         }
-        cluster.produce(ORDERS, writer.build(), Acks.ALL, 1_000).join();
+        cluster.produce(ORDERS, writer.build(), ProduceAcks.ALL, 1_000).join();
     }
 }

@@ -3,8 +3,8 @@ package io.taffrail.gateway.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
@@ -75,7 +75,7 @@ class DecodedSizeTest {
                         .mapToObj(i ->
                                 new RecordHeader(i == 11_999 ? "n0" : "n" + i, new byte[] {'v'}))
                         .toList());
-        cluster.produce(LOGS, writer.build(), Acks.ALL, 1000).join();
+        cluster.produce(LOGS, writer.build(), ProduceAcks.ALL, 1000).join();
 
         assertThat(line(0))
                 .contains("\"n0\":[\"v\",\"v\"]", "\"n9999\":\"v\"}", "\"n11998\":\"v\",");
@@ -151,6 +151,6 @@ class DecodedSizeTest {
         for (int i = 0; i < count; i++) {
             writer.append(1000, null, value.getBytes(StandardCharsets.UTF_8), List.of());
         }
-        cluster.produce(LOGS, writer.build(), Acks.ALL, 1000).join();
+        cluster.produce(LOGS, writer.build(), ProduceAcks.ALL, 1000).join();
     }
 }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -60,7 +60,7 @@ public final class HeldSink implements RecordSink {
     public void reset(TopicPartition partition, long fromOffset, long toOffset) {}
 
     @Override
-    public void refused(Rejected rejected) {
+    public void rejected(Rejection rejected) {
         heard.add("refused");
     }
 
@@ -76,7 +76,7 @@ public final class HeldSink implements RecordSink {
     public void idle() {}
 
     @Override
-    public boolean hasSignsOfLife() {
+    public boolean sendsHeartbeats() {
         return false;
     }
 }

@@ -2,11 +2,11 @@ package io.taffrail.gateway.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -47,11 +47,12 @@ class PositionsTest {
         for (int i = 0; i < 6; i++) {
             var writer = new BatchWriter(Compression.NONE, 1000);
             writer.append(100_000_000_000L + i, null, new byte[] {1}, List.of());
-            cluster.produce(ORDERS, writer.build(), Acks.ALL, 1000).join();
+            cluster.produce(ORDERS, writer.build(), ProduceAcks.ALL, 1000).join();
         }
         cluster.deleteRecordsBefore(ORDERS, 2);
-        var answer = new Positions(cluster).resolve(StartPosition.parse(from, 0), List.of(ORDERS));
-        assertThat(answer).isEqualTo(Answer.of(Map.of(ORDERS, offset)));
+        var response =
+                new Positions(cluster).resolve(StartPosition.parse(from, 0), List.of(ORDERS));
+        assertThat(response).isEqualTo(CallResult.of(Map.of(ORDERS, offset)));
     }
 
     /**
@@ -69,19 +70,21 @@ class PositionsTest {
         }
         var positions = new Positions(cluster.of(Isolation.COMMITTED), _ -> true);
         assertThat(positions.resolve(StartPosition.parse(from, 0), List.of(ORDERS)))
-                .isEqualTo(Answer.of(Map.of(ORDERS, offset)));
+                .isEqualTo(CallResult.of(Map.of(ORDERS, offset)));
     }
 
     private void transaction(long producer, boolean isCommitted) {
-        cluster.produce(ORDERS, TransactionalLog.batch(producer, 0, "a"), Acks.ALL, 1000).join();
+        cluster.produce(ORDERS, TransactionalLog.batch(producer, 0, "a"), ProduceAcks.ALL, 1000)
+                .join();
         cluster.endTransaction(ORDERS, producer, isCommitted);
     }
 
     @ParameterizedTest
     @CsvSource({"earliest", "latest", "-3"})
     void anUnknownPartitionIsRejected(String from) {
-        var answer = new Positions(cluster).resolve(StartPosition.parse(from, 0), List.of(ORDERS));
-        assertThat(answer).isInstanceOf(Answer.Refused.class);
+        var response =
+                new Positions(cluster).resolve(StartPosition.parse(from, 0), List.of(ORDERS));
+        assertThat(response).isInstanceOf(CallResult.Failure.class);
     }
 
     @Test
@@ -89,37 +92,38 @@ class PositionsTest {
         var other = new TopicPartition("orders", 1);
         var reader = new Moving(ORDERS, 2);
 
-        var answer =
+        var response =
                 new Positions(reader).resolve(new StartPosition.Earliest(), List.of(ORDERS, other));
 
-        assertThat(answer).isEqualTo(Answer.of(Map.of(ORDERS, 7L, other, 7L)));
-        assertThat(reader.asked).containsExactly(ORDERS, other, ORDERS, ORDERS);
+        assertThat(response).isEqualTo(CallResult.of(Map.of(ORDERS, 7L, other, 7L)));
+        assertThat(reader.requested).containsExactly(ORDERS, other, ORDERS, ORDERS);
     }
 
     /** Rejects a number of requests for one partition, as during a leader change. */
     private static final class Moving implements PartitionReader {
-        private final List<TopicPartition> asked = new ArrayList<>();
+        private final List<TopicPartition> requested = new ArrayList<>();
         private final TopicPartition moving;
-        private int refusals;
+        private int rejections;
 
-        Moving(TopicPartition moving, int refusals) {
+        Moving(TopicPartition moving, int rejections) {
             this.moving = moving;
-            this.refusals = refusals;
+            this.rejections = rejections;
         }
 
         @Override
-        public CompletableFuture<Answer<Fetched>> fetch(
+        public CompletableFuture<CallResult<Fetched>> fetch(
                 TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
             throw new UnsupportedOperationException("positions fetch nothing");
         }
 
         @Override
-        public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
-            asked.add(partition);
+        public CompletableFuture<CallResult<Long>> offset(
+                TopicPartition partition, long timestampMs) {
+            requested.add(partition);
             return CompletableFuture.completedFuture(
-                    partition.equals(moving) && refusals-- > 0
-                            ? Answer.refused(ErrorCode.FENCED_LEADER_EPOCH, "moved")
-                            : Answer.of(7L));
+                    partition.equals(moving) && rejections-- > 0
+                            ? CallResult.failure(ErrorCode.FENCED_LEADER_EPOCH, "moved")
+                            : CallResult.of(7L));
         }
     }
 }

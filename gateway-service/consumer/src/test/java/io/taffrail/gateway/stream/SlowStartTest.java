@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -32,14 +32,14 @@ class SlowStartTest {
     private final PartitionReader counting =
             new PartitionReader() {
                 @Override
-                public CompletableFuture<Answer<Fetched>> fetch(
+                public CompletableFuture<CallResult<Fetched>> fetch(
                         TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
                     fetches.addAndGet(maxWaitMs == 0 ? 1 : 0);
                     return cluster.fetch(partition, offset, maxBytes, maxWaitMs);
                 }
 
                 @Override
-                public CompletableFuture<Answer<Long>> offset(
+                public CompletableFuture<CallResult<Long>> offset(
                         TopicPartition partition, long timestampMs) {
                     return cluster.offset(partition, timestampMs);
                 }
@@ -56,11 +56,11 @@ class SlowStartTest {
             for (int n = 0; n < RECORDS; n++) {
                 writer.append(1_000, null, new byte[10], List.of());
             }
-            cluster.produce(partition, writer.build(), Acks.ALL, 1_000).join();
+            cluster.produce(partition, writer.build(), ProduceAcks.ALL, 1_000).join();
         }
         var options =
                 new SubscribeOptions(
-                        new ReadRight(CallerAccess.unlimited(), List.of("orders"), null),
+                        new ReadPermission(CallerAccess.unlimited(), List.of("orders"), null),
                         List.of(),
                         new StartPosition.Earliest(),
                         Encoding.auto(Framing.LINE),

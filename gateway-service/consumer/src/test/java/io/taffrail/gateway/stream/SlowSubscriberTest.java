@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -40,7 +40,7 @@ class SlowSubscriberTest {
         cluster.addTopic("orders", 1);
         var options =
                 new SubscribeOptions(
-                        new ReadRight(CallerAccess.unlimited(), List.of("orders"), null),
+                        new ReadPermission(CallerAccess.unlimited(), List.of("orders"), null),
                         List.of(),
                         new StartPosition.Latest(),
                         Encoding.auto(Framing.LINE),
@@ -86,6 +86,6 @@ class SlowSubscriberTest {
     private void write(int number) {
         var writer = new BatchWriter(Compression.NONE, 10_000);
         writer.append(1000, null, Integer.toString(number).getBytes(), List.of());
-        cluster.produce(ORDERS, writer.build(), Acks.ALL, 1000).join();
+        cluster.produce(ORDERS, writer.build(), ProduceAcks.ALL, 1000).join();
     }
 }

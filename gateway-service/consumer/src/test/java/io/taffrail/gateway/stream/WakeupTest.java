@@ -18,7 +18,7 @@ class WakeupTest {
 
     @Test
     void repeatedSignalsStartWorkOnce() {
-        assertThat(wakeup.rest()).isTrue();
+        assertThat(wakeup.tryIdle()).isTrue();
         wakeup.signal();
         wakeup.signal();
         assertThat(begun).isEqualTo(1);
@@ -27,8 +27,8 @@ class WakeupTest {
     @Test
     void aSignalDuringWorkCausesAnotherRun() {
         wakeup.signal();
-        assertThat(wakeup.rest()).isFalse();
-        assertThat(wakeup.rest()).isTrue();
+        assertThat(wakeup.tryIdle()).isFalse();
+        assertThat(wakeup.tryIdle()).isTrue();
         assertThat(begun).isZero();
     }
 }

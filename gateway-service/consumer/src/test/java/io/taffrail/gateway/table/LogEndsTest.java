@@ -2,7 +2,7 @@ package io.taffrail.gateway.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ class LogEndsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final List<CompletableFuture<Answer<Map<TopicPartition, Long>>>> queries =
+    private final List<CompletableFuture<CallResult<Map<TopicPartition, Long>>>> queries =
             new ArrayList<>();
     private final LogEnds ends =
             new LogEnds(
@@ -29,10 +29,10 @@ class LogEndsTest {
 
     @Test
     void callersThatArriveDuringAQueryShareTheNextOne() {
-        var first = ends.ask();
+        var first = ends.request();
         tasks.remove().run();
-        var second = ends.ask();
-        var third = ends.ask();
+        var second = ends.request();
+        var third = ends.request();
         assertThat(tasks).isEmpty();
 
         queries.getLast().complete(endingAt(1));
@@ -47,10 +47,10 @@ class LogEndsTest {
 
     @Test
     void aFailedQueryDoesNotBlockLaterOnes() {
-        var first = ends.ask();
+        var first = ends.request();
         tasks.remove().run();
         queries.getLast().completeExceptionally(new IllegalStateException("a bug"));
-        var second = ends.ask();
+        var second = ends.request();
         tasks.remove().run();
         queries.getLast().complete(endingAt(3));
 
@@ -58,7 +58,7 @@ class LogEndsTest {
         assertThat(second).isCompletedWithValue(endingAt(3));
     }
 
-    private static Answer<Map<TopicPartition, Long>> endingAt(long offset) {
-        return Answer.of(Map.of(ORDERS, offset));
+    private static CallResult<Map<TopicPartition, Long>> endingAt(long offset) {
+        return CallResult.of(Map.of(ORDERS, offset));
     }
 }

@@ -5,15 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.TablePart;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.BatchWriter;
@@ -90,8 +90,8 @@ class TablesTest {
         write(FIRST, "deleted", "1");
         write(FIRST, "kept", "1");
         cluster.deleteRecordsBefore(FIRST, 1);
-        cluster.refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
-        cluster.refuseNextOffset(ErrorCode.OFFSET_NOT_AVAILABLE);
+        cluster.rejectNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
+        cluster.rejectNextOffset(ErrorCode.OFFSET_NOT_AVAILABLE);
 
         assertThat(latest(FIRST, "kept")).isEqualTo(1);
         assertThat(latest(FIRST, "deleted")).isEqualTo(TablePart.NONE);
@@ -114,7 +114,7 @@ class TablesTest {
         for (int i = 0; i < 100; i++) {
             write(FIRST, "k" + i, "v");
         }
-        assertThat(refusal("prices"))
+        assertThat(rejection("prices"))
                 .containsPattern("more than \\d+ keys")
                 .contains("2000 bytes", "TAFFRAIL_HEAP");
         assertThat(tables.takenBytes()).isZero();
@@ -139,14 +139,14 @@ class TablesTest {
                     }
                 };
         tables = tables(ENOUGH_BYTES, impatient);
-        assertThat(refusal("prices")).contains("0 of 1 offsets", "retry");
+        assertThat(rejection("prices")).contains("0 of 1 offsets", "retry");
         cluster.releaseFetches();
     }
 
     @Test
     void aTopicThatIsNotCompactedIsRejectedWithTheSetting() {
         cluster.addTopic("events", 1);
-        assertThat(refusal("events")).contains("cleanup.policy=compact");
+        assertThat(rejection("events")).contains("cleanup.policy=compact");
     }
 
     @Test
@@ -229,7 +229,7 @@ class TablesTest {
         });
 
         var parts =
-                (Answer.Given<Map<TopicPartition, TablePart>>)
+                (CallResult.Success<Map<TopicPartition, TablePart>>)
                         tables.open(both, Isolation.COMMITTED);
         assertThat(parts.value().get(former).latestOffset(ByteBuffer.wrap(utf8("moved"))))
                 .isEqualTo(TablePart.NONE);
@@ -248,10 +248,10 @@ class TablesTest {
         assertThat(latest(FIRST, "a")).isZero();
     }
 
-    private String refusal(String topic) {
-        var answer = tables.open(List.of(new TopicPartition(topic, 0)), Isolation.COMMITTED);
-        assertThat(answer).isInstanceOf(Answer.Refused.class);
-        Rejected rejected = ((Answer.Refused<?>) answer).rejected();
+    private String rejection(String topic) {
+        var response = tables.open(List.of(new TopicPartition(topic, 0)), Isolation.COMMITTED);
+        assertThat(response).isInstanceOf(CallResult.Failure.class);
+        Rejection rejected = ((CallResult.Failure<?>) response).rejected();
         return rejected.message();
     }
 
@@ -260,9 +260,11 @@ class TablesTest {
     }
 
     private TablePart open(TopicPartition partition) {
-        var answer = tables.open(List.of(partition), Isolation.COMMITTED);
-        assertThat(answer).isInstanceOf(Answer.Given.class);
-        return ((Answer.Given<Map<TopicPartition, TablePart>>) answer).value().get(partition);
+        var response = tables.open(List.of(partition), Isolation.COMMITTED);
+        assertThat(response).isInstanceOf(CallResult.Success.class);
+        return ((CallResult.Success<Map<TopicPartition, TablePart>>) response)
+                .value()
+                .get(partition);
     }
 
     private void write(TopicPartition partition, String key, @Nullable String value) {
@@ -272,7 +274,7 @@ class TablesTest {
     private void write(TopicPartition partition, String key, @Nullable String value, long timeMs) {
         var writer = new BatchWriter(Compression.NONE, 10_000);
         writer.append(timeMs, utf8(key), value == null ? null : utf8(value), List.of());
-        cluster.produce(partition, writer.build(), Acks.ALL, 1_000).join();
+        cluster.produce(partition, writer.build(), ProduceAcks.ALL, 1_000).join();
     }
 
     private static byte[] utf8(String text) {

@@ -1,14 +1,15 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A request in progress.
+ *
  * @param <Q> the request type
  */
-public final class Call<Q extends ShardRequest<?>> {
+public final class Call<Q extends CoordinatorRequest<?>> {
 
     private final Q request;
     private final Reply<?> reply;
@@ -24,19 +25,20 @@ public final class Call<Q extends ShardRequest<?>> {
      * A call whose result completes that future. It may be processed regardless of when it was
      * sent.
      */
-    public static <R, Q extends ShardRequest<R>> Call<Q> of(
-            Q request, CompletableFuture<Answer<R>> answer) {
-        return new Call<>(request, new Reply<>(answer), null);
+    public static <R, Q extends CoordinatorRequest<R>> Call<Q> of(
+            Q request, CompletableFuture<CallResult<R>> response) {
+        return new Call<>(request, new Reply<>(response), null);
     }
 
     /**
      * A call that must not be processed after a request that was sent later (see {@link
      * OwnershipPeriod}).
+     *
      * @param sentAfterNs the earliest time at which it can have been sent, on the monotonic clock
      */
-    public static <R, Q extends ShardRequest<R>> Call<Q> inOrder(
-            Q request, CompletableFuture<Answer<R>> answer, long sentAfterNs) {
-        return new Call<>(request, new Reply<>(answer), sentAfterNs);
+    public static <R, Q extends CoordinatorRequest<R>> Call<Q> inOrder(
+            Q request, CompletableFuture<CallResult<R>> response, long sentAfterNs) {
+        return new Call<>(request, new Reply<>(response), sentAfterNs);
     }
 
     public Q request() {
@@ -45,25 +47,27 @@ public final class Call<Q extends ShardRequest<?>> {
 
     /**
      * The reply handle of this call.
-     * @param asked the request of this call, whose type determines the response type
+     *
+     * @param typedRequest the request of this call, whose type determines the response type
      */
     @SuppressWarnings("unchecked") // of() ties the type of the reply to that of the request
-    public <R> Reply<R> replyTo(ShardRequest<R> asked) {
-        if (asked != request) {
-            throw new IllegalArgumentException(asked + " is not the request of this call");
+    public <R> Reply<R> replyTo(CoordinatorRequest<R> typedRequest) {
+        if (typedRequest != request) {
+            throw new IllegalArgumentException(typedRequest + " is not the request of this call");
         }
         return (Reply<R>) reply;
     }
 
     /**
      * The same call, narrowed to the type of its request.
-     * @param asked the request of this call
+     *
+     * @param typedRequest the request of this call
      */
-    public <P extends ShardRequest<?>> Call<P> narrowedTo(P asked) {
-        if (asked != request) {
-            throw new IllegalArgumentException(asked + " is not the request of this call");
+    public <P extends CoordinatorRequest<?>> Call<P> narrowedTo(P typedRequest) {
+        if (typedRequest != request) {
+            throw new IllegalArgumentException(typedRequest + " is not the request of this call");
         }
-        return new Call<>(asked, reply, sentAfterNs);
+        return new Call<>(typedRequest, reply, sentAfterNs);
     }
 
     /** The earliest time at which it can have been sent; null if order does not matter. */

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,15 +24,15 @@ final class OpenReplies {
     }
 
     /** Does nothing if the request already has a response, such as a rejection. */
-    <R> void complete(Reply<R> reply, Answer<R> answer) {
+    <R> void complete(Reply<R> reply, CallResult<R> response) {
         if (replies.remove(reply)) {
-            reply.complete(answer);
+            reply.complete(response);
         }
     }
 
-    void refuseAll(Rejected why) {
+    void rejectAll(Rejection why) {
         List<Reply<?>> waiting = List.copyOf(replies);
         replies.clear();
-        waiting.forEach(reply -> reply.complete(Answer.refused(why)));
+        waiting.forEach(reply -> reply.complete(CallResult.failure(why)));
     }
 }

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Ownership {
         REPLACED
     }
 
-    private final ShardPorts ports;
+    private final CoordinatorPorts ports;
     private final TopicPartition partition;
     private final Runnable onChange;
 
@@ -44,7 +44,7 @@ final class Ownership {
     private Loop.@Nullable Timer timeout;
     private Loop.Timer retry = () -> {};
 
-    Ownership(ShardPorts ports, TopicPartition partition, Runnable onChange) {
+    Ownership(CoordinatorPorts ports, TopicPartition partition, Runnable onChange) {
         this.ports = ports;
         this.partition = partition;
         this.onChange = onChange;
@@ -103,14 +103,14 @@ final class Ownership {
                         ports.loop().execute(() -> onResponse(epoch, served, response)));
     }
 
-    private void onResponse(int epoch, List<Consumer<Boolean>> served, Answer<Long> response) {
+    private void onResponse(int epoch, List<Consumer<Boolean>> served, CallResult<Long> response) {
         isRequesting = false;
         boolean applies = epoch == leaderEpoch && isKnownAs(epoch);
-        boolean isCurrent = applies && response instanceof Answer.Given<Long>;
+        boolean isCurrent = applies && response instanceof CallResult.Success<Long>;
         if (isCurrent) {
             onConfirmed();
         } else if (applies
-                && response instanceof Answer.Refused<Long>(Rejected why)
+                && response instanceof CallResult.Failure<Long>(Rejection why)
                 && why.reason() == ErrorCode.FENCED_LEADER_EPOCH) {
             set(Status.REPLACED);
         }

@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
  * elsewhere. No epoch in the request reveals this, because the member is the same. An
  * order-dependent request is therefore accepted only if its connection shows that it was sent
  * within this period.
+ *
  * @param isFirst whether the partition had no previous owner, so that no request can have been
- * overtaken
+ *     overtaken
  */
 record OwnershipPeriod(long sinceNs, boolean isFirst) {
 
     /**
      * Whether a request may have been sent before this period, and overtaken since.
+     *
      * @param sentAfterNs the earliest time at which it can have been sent, on the monotonic clock;
-     * null if order does not matter
+     *     null if order does not matter
      */
     boolean mayBeOvertaken(@Nullable Long sentAfterNs) {
         return sentAfterNs != null && !isFirst && sentAfterNs - sinceNs < 0;

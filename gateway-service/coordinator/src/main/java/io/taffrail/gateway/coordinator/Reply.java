@@ -1,25 +1,25 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The handle of a request that awaits its response. A state machine keeps it until the response is
- * known, and then passes it to {@link Turn#answer}. Only the runtime can complete it.
+ * known, and then passes it to {@link Turn#respond}. Only the runtime can complete it.
  */
 public final class Reply<R> {
 
-    private final CompletableFuture<Answer<R>> answer;
+    private final CompletableFuture<CallResult<R>> response;
 
-    Reply(CompletableFuture<Answer<R>> answer) {
-        this.answer = answer;
+    Reply(CompletableFuture<CallResult<R>> response) {
+        this.response = response;
     }
 
-    void complete(Answer<R> given) {
-        answer.complete(given);
+    void complete(CallResult<R> result) {
+        response.complete(result);
     }
 
     boolean isDone() {
-        return answer.isDone();
+        return response.isDone();
     }
 }

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One step of a state machine: what it can read from its environment, and the effects that it
  * requests. A response is sent after everything written before it is replicated.
+ *
  * @param <E> the log entry type
  */
 public interface Turn<E> {
@@ -30,17 +31,17 @@ public interface Turn<E> {
      * client controls before changing any state: a rejected write fails all requests in progress on
      * the partition.
      */
-    default @Nullable Rejected objection(E entry) {
+    default @Nullable Rejection rejection(E entry) {
         return null;
     }
 
-    <R> void answer(Reply<R> reply, Answer<R> answer);
+    <R> void respond(Reply<R> reply, CallResult<R> response);
 
     /**
      * Responds from written state, but only if no other gateway can have written since: the
      * partition leader must confirm this gateway's epoch. Errors are always confirmed in this way.
      */
-    <R> void answerIfCurrent(Reply<R> reply, Answer<R> answer);
+    <R> void respondIfCurrent(Reply<R> reply, CallResult<R> response);
 
     /**
      * Sends a message outside the partition once everything written so far is replicated. If
@@ -50,22 +51,23 @@ public interface Turn<E> {
     void send(Object message);
 
     /**
-     * Calls {@link ShardMachine#expire} after the delay, replacing any equal timer.
+     * Calls {@link CoordinatorStateMachine#expire} after the delay, replacing any equal timer.
+     *
      * @param timer a value that implements equals and identifies the action
      */
     void schedule(Object timer, long delayMs);
 
     void cancel(Object timer);
 
-    default <R> void grant(Reply<R> reply, R value) {
-        answer(reply, Answer.of(value));
+    default <R> void succeed(Reply<R> reply, R value) {
+        respond(reply, CallResult.of(value));
     }
 
-    default <R> void refuse(Reply<R> reply, Rejected rejected) {
-        answer(reply, Answer.refused(rejected));
+    default <R> void reject(Reply<R> reply, Rejection rejected) {
+        respond(reply, CallResult.failure(rejected));
     }
 
-    default <R> void refuse(Reply<R> reply, ErrorCode reason, String message) {
-        answer(reply, Answer.refused(reason, message));
+    default <R> void reject(Reply<R> reply, ErrorCode reason, String message) {
+        respond(reply, CallResult.failure(reason, message));
     }
 }

@@ -4,7 +4,8 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A state machine with an injected bug: it performs a step and then throws, once. */
-final class FaultyMachine<Q extends ShardRequest<?>, E> implements ShardMachine<Q, E> {
+final class FaultyMachine<Q extends CoordinatorRequest<?>, E>
+        implements CoordinatorStateMachine<Q, E> {
 
     /** The step at which it throws. */
     enum Step {
@@ -13,14 +14,14 @@ final class FaultyMachine<Q extends ShardRequest<?>, E> implements ShardMachine<
         LOADED
     }
 
-    private final ShardMachine<Q, E> machine;
+    private final CoordinatorStateMachine<Q, E> machine;
     private final AtomicReference<Step> fault;
     private boolean isLoaded;
 
     /**
      * @param fault the step at which to throw next; cleared afterwards
      */
-    FaultyMachine(ShardMachine<Q, E> machine, AtomicReference<Step> fault) {
+    FaultyMachine(CoordinatorStateMachine<Q, E> machine, AtomicReference<Step> fault) {
         this.machine = machine;
         this.fault = fault;
     }

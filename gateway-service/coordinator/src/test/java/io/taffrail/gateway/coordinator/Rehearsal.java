@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * Drives a state machine with a log and a clock that the test controls. Writes are replicated
  * immediately.
  */
-public final class Rehearsal<Q extends ShardRequest<?>, E> {
+public final class Rehearsal<Q extends CoordinatorRequest<?>, E> {
 
-    private final Supplier<ShardMachine<Q, E>> factory;
+    private final Supplier<CoordinatorStateMachine<Q, E>> factory;
     private final List<E> log = new ArrayList<>();
     private final Map<Long, Object> timers = new TreeMap<>();
     private final Random random = new Random(7);
     private final List<Object> sent = new ArrayList<>();
-    private ShardMachine<Q, E> machine;
+    private CoordinatorStateMachine<Q, E> machine;
     private MetadataImage image = MetadataImage.EMPTY;
     private long nowMs = 1_000_000;
     private long timersSet;
@@ -56,23 +56,23 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
                 }
 
                 @Override
-                public @Nullable Rejected objection(E entry) {
+                public @Nullable Rejection rejection(E entry) {
                     return tooLarge.test(entry)
-                            ? new Rejected(ErrorCode.UNKNOWN_SERVER_ERROR, "too large")
+                            ? new Rejection(ErrorCode.UNKNOWN_SERVER_ERROR, "too large")
                             : null;
                 }
 
                 @Override
-                public <R> void answer(Reply<R> reply, Answer<R> answer) {
+                public <R> void respond(Reply<R> reply, CallResult<R> response) {
                     if (reply.isDone()) {
-                        throw new AssertionError("answered twice, now with " + answer);
+                        throw new AssertionError("answered twice, now with " + response);
                     }
-                    reply.complete(answer);
+                    reply.complete(response);
                 }
 
                 @Override
-                public <R> void answerIfCurrent(Reply<R> reply, Answer<R> answer) {
-                    answer(reply, answer);
+                public <R> void respondIfCurrent(Reply<R> reply, CallResult<R> response) {
+                    respond(reply, response);
                 }
 
                 @Override
@@ -92,14 +92,14 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
                 }
             };
 
-    public Rehearsal(Supplier<ShardMachine<Q, E>> factory) {
+    public Rehearsal(Supplier<CoordinatorStateMachine<Q, E>> factory) {
         this.factory = factory;
         this.machine = factory.get();
         machine.onLoaded(turn);
     }
 
     /** A response that may still be pending. */
-    public record Asked<R>(CompletableFuture<Answer<R>> future) {
+    public record Requested<R>(CompletableFuture<CallResult<R>> future) {
         public boolean isOpen() {
             return !future.isDone();
         }
@@ -107,22 +107,23 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
         /** The value. Fails the test if the response is pending or a rejection. */
         public R value() {
             return switch (now()) {
-                case Answer.Given<R> given -> given.value();
-                case Answer.Refused<R> refused ->
-                        throw new AssertionError("refused: " + refused.rejected());
+                case CallResult.Success<R> given -> given.value();
+                case CallResult.Failure<R> rejected ->
+                        throw new AssertionError("refused: " + rejected.rejected());
             };
         }
 
         /** The rejection. Fails the test if the response is pending or a value. */
-        public ErrorCode refusal() {
+        public ErrorCode rejection() {
             return switch (now()) {
-                case Answer.Given<R> given -> throw new AssertionError("granted: " + given.value());
-                case Answer.Refused<R> refused -> refused.rejected().reason();
+                case CallResult.Success<R> given ->
+                        throw new AssertionError("granted: " + given.value());
+                case CallResult.Failure<R> rejected -> rejected.rejected().reason();
             };
         }
 
-        private Answer<R> now() {
-            Answer<R> now = future.getNow(null);
+        private CallResult<R> now() {
+            CallResult<R> now = future.getNow(null);
             if (now == null) {
                 throw new AssertionError("there is no answer yet");
             }
@@ -131,10 +132,10 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
     }
 
     @SuppressWarnings("unchecked") // Q is the machine's request type
-    public <R> Asked<R> ask(ShardRequest<R> request) {
-        var answer = new CompletableFuture<Answer<R>>();
-        machine.handle((Call<? extends Q>) (Call<?>) Call.of(request, answer), turn);
-        return new Asked<>(answer);
+    public <R> Requested<R> ask(CoordinatorRequest<R> request) {
+        var response = new CompletableFuture<CallResult<R>>();
+        machine.handle((Call<? extends Q>) (Call<?>) Call.of(request, response), turn);
+        return new Requested<>(response);
     }
 
     /** Makes the log reject matching entries. */
@@ -178,12 +179,12 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
 
     /** The response of another gateway that has loaded the log. This machine is unchanged. */
     @SuppressWarnings("unchecked") // Q is the machine's request type
-    public <R> Asked<R> askLoaded(ShardRequest<R> request) {
-        ShardMachine<Q, E> other = factory.get();
+    public <R> Requested<R> askLoaded(CoordinatorRequest<R> request) {
+        CoordinatorStateMachine<Q, E> other = factory.get();
         log.forEach(other::replay);
-        var answer = new CompletableFuture<Answer<R>>();
-        other.handle((Call<? extends Q>) (Call<?>) Call.of(request, answer), turn);
-        return new Asked<>(answer);
+        var response = new CompletableFuture<CallResult<R>>();
+        other.handle((Call<? extends Q>) (Call<?>) Call.of(request, response), turn);
+        return new Requested<>(response);
     }
 
     /** All entries ever written, in order. */
@@ -202,7 +203,7 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
         return log.isEmpty() ? null : log.getLast();
     }
 
-    public ShardMachine<Q, E> machine() {
+    public CoordinatorStateMachine<Q, E> machine() {
         return machine;
     }
 

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchHeader;
@@ -19,14 +19,14 @@ class ShardOwnersTest extends ShardsInMemory {
 
     @Test
     void aGatewayThatIsNotTheOwnerRejectsRequests() throws Exception {
-        assertThat(refusal(commit(one, 1))).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(rejection(commit(one, 1))).isEqualTo(ErrorCode.NOT_COORDINATOR);
     }
 
     @Test
     void theOwnerWritesInItsLeaderEpoch() throws Exception {
         assign(ONE);
 
-        assertThat(commit(one, 7)).isInstanceOf(Answer.Given.class);
+        assertThat(commit(one, 7)).isInstanceOf(CallResult.Success.class);
 
         assertThat(committed(one)).isEqualTo(7);
         assertThat(cluster.batches(SHARD))
@@ -40,13 +40,13 @@ class ShardOwnersTest extends ShardsInMemory {
         var registration = new AtomicLong(-1);
         var again = gateway(ONE, registration::get);
         assign(ONE);
-        assertThat(refusal(commit(again, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(rejection(commit(again, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
 
         registration.set(cluster.image().appliedIndex() + 1);
-        assertThat(refusal(commit(again, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(rejection(commit(again, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
         assign(ONE);
 
-        assertThat(commit(again, 9)).isInstanceOf(Answer.Given.class);
+        assertThat(commit(again, 9)).isInstanceOf(CallResult.Success.class);
     }
 
     @Test
@@ -84,8 +84,8 @@ class ShardOwnersTest extends ShardsInMemory {
         assign(OTHER);
 
         assertThat(committed(other)).isEqualTo(7);
-        assertThat(refusal(commit(one, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        assertThat(commit(other, 9)).isInstanceOf(Answer.Given.class);
+        assertThat(rejection(commit(one, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(commit(other, 9)).isInstanceOf(CallResult.Success.class);
         assertThat(cluster.batches(SHARD))
                 .extracting(BatchHeader::partitionLeaderEpoch)
                 .containsExactly(1, 2);
@@ -101,9 +101,9 @@ class ShardOwnersTest extends ShardsInMemory {
         assign(ONE);
         commit(one, 10);
 
-        assertThat(refusal(sent(one, beforeNs, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(rejection(sent(one, beforeNs, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
         assertThat(committed(one)).isEqualTo(10);
-        assertThat(sent(one, Clock.system().nanoTime(), 11)).isInstanceOf(Answer.Given.class);
+        assertThat(sent(one, Clock.system().nanoTime(), 11)).isInstanceOf(CallResult.Success.class);
     }
 
     @Test
@@ -114,7 +114,7 @@ class ShardOwnersTest extends ShardsInMemory {
         assign(OTHER, ONE);
         commit(one, 10);
 
-        assertThat(refusal(sent(one, beforeNs, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(rejection(sent(one, beforeNs, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
     }
 
     /** The log accepts the previous owner's writes until it learns of the new owner. */
@@ -126,10 +126,11 @@ class ShardOwnersTest extends ShardsInMemory {
         assign(ONE);
         await().atMost(10, TimeUnit.SECONDS).until(() -> cluster.heldOffsetCount() == 1);
 
-        var waiting = asked(one, Clock.system().nanoTime(), 8);
+        var waiting = requested(one, Clock.system().nanoTime(), 8);
         cluster.releaseOffsets();
 
-        assertThat(refusal(waiting.get(10, TimeUnit.SECONDS))).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(rejection(waiting.get(10, TimeUnit.SECONDS)))
+                .isEqualTo(ErrorCode.NOT_COORDINATOR);
         assertThat(committed(one)).isEqualTo(9);
     }
 
@@ -138,6 +139,6 @@ class ShardOwnersTest extends ShardsInMemory {
         long beforeNs = Clock.system().nanoTime();
         assign(ONE);
 
-        assertThat(sent(one, beforeNs, 7)).isInstanceOf(Answer.Given.class);
+        assertThat(sent(one, beforeNs, 7)).isInstanceOf(CallResult.Success.class);
     }
 }

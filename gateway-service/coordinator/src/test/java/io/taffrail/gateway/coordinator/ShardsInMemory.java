@@ -12,7 +12,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -50,8 +50,8 @@ abstract class ShardsInMemory {
     final List<ThreadLoop> loops = new ArrayList<>();
     final List<Throwable> broken = new CopyOnWriteArrayList<>();
     final AtomicReference<FaultyMachine.Step> fault = new AtomicReference<>();
-    ShardRuntime<GroupRequest<?>, GroupEntry> one;
-    ShardRuntime<GroupRequest<?>, GroupEntry> other;
+    CoordinatorRuntime<GroupRequest<?>, GroupEntry> one;
+    CoordinatorRuntime<GroupRequest<?>, GroupEntry> other;
 
     long memoryBytes() {
         return 1 << 30;
@@ -71,16 +71,16 @@ abstract class ShardsInMemory {
         assertThat(broken).isEmpty();
     }
 
-    ShardRuntime<GroupRequest<?>, GroupEntry> gateway(int id) {
+    CoordinatorRuntime<GroupRequest<?>, GroupEntry> gateway(int id) {
         return gateway(id, () -> 0);
     }
 
-    ShardRuntime<GroupRequest<?>, GroupEntry> gateway(int id, LongSupplier nodeEpoch) {
+    CoordinatorRuntime<GroupRequest<?>, GroupEntry> gateway(int id, LongSupplier nodeEpoch) {
         var loop = new ThreadLoop("gateway-" + id, 1_000, Clock.system(), broken::add);
         loops.add(loop);
         var runtime =
-                new ShardRuntime<GroupRequest<?>, GroupEntry>(
-                        new ShardPorts(
+                new CoordinatorRuntime<GroupRequest<?>, GroupEntry>(
+                        new CoordinatorPorts(
                                 id,
                                 nodeEpoch,
                                 cluster::image,
@@ -110,8 +110,8 @@ abstract class ShardsInMemory {
         cluster.apply(new PartitionChanged(topic.id(), shard, ChangeReason.COORDINATOR_CHANGED));
     }
 
-    static CompletableFuture<Answer<Object>> asked(
-            ShardRuntime<GroupRequest<?>, GroupEntry> of, long offset) {
+    static CompletableFuture<CallResult<Object>> requested(
+            CoordinatorRuntime<GroupRequest<?>, GroupEntry> of, long offset) {
         return ask(of, commitOf(offset));
     }
 
@@ -126,53 +126,54 @@ abstract class ShardsInMemory {
                 List.of(new Offset(ORDERS, null, offset, -1, null)));
     }
 
-    static Answer<Results> sent(
-            ShardRuntime<GroupRequest<?>, GroupEntry> to, long sentAfterNs, long offset)
+    static CallResult<Results> sent(
+            CoordinatorRuntime<GroupRequest<?>, GroupEntry> to, long sentAfterNs, long offset)
             throws Exception {
-        return asked(to, sentAfterNs, offset).get(10, TimeUnit.SECONDS);
+        return requested(to, sentAfterNs, offset).get(10, TimeUnit.SECONDS);
     }
 
-    static CompletableFuture<Answer<Results>> asked(
-            ShardRuntime<GroupRequest<?>, GroupEntry> to, long sentAfterNs, long offset) {
-        var answer = new CompletableFuture<Answer<Results>>();
-        to.submit(0, Call.inOrder(commitOf(offset), answer, sentAfterNs));
-        return answer;
+    static CompletableFuture<CallResult<Results>> requested(
+            CoordinatorRuntime<GroupRequest<?>, GroupEntry> to, long sentAfterNs, long offset) {
+        var response = new CompletableFuture<CallResult<Results>>();
+        to.submit(0, Call.inOrder(commitOf(offset), response, sentAfterNs));
+        return response;
     }
 
-    static Answer<Object> commit(ShardRuntime<GroupRequest<?>, GroupEntry> of, long offset)
-            throws Exception {
-        return asked(of, offset).get(10, TimeUnit.SECONDS);
+    static CallResult<Object> commit(
+            CoordinatorRuntime<GroupRequest<?>, GroupEntry> of, long offset) throws Exception {
+        return requested(of, offset).get(10, TimeUnit.SECONDS);
     }
 
-    static CompletableFuture<Answer<Object>> fetched(ShardRuntime<GroupRequest<?>, GroupEntry> of) {
+    static CompletableFuture<CallResult<Object>> fetched(
+            CoordinatorRuntime<GroupRequest<?>, GroupEntry> of) {
         return ask(of, new Fetch("g", null, -1, List.of(ORDERS)));
     }
 
-    static long committed(ShardRuntime<GroupRequest<?>, GroupEntry> of) throws Exception {
+    static long committed(CoordinatorRuntime<GroupRequest<?>, GroupEntry> of) throws Exception {
         return offset(fetched(of).get(10, TimeUnit.SECONDS));
     }
 
-    static long offset(Answer<Object> answer) {
-        if (answer instanceof Answer.Given<Object> given
+    static long offset(CallResult<Object> response) {
+        if (response instanceof CallResult.Success<Object> given
                 && given.value() instanceof List<?> found
                 && found.getFirst() instanceof Found first) {
             return Objects.requireNonNull(first.offset()).offset();
         }
-        throw new AssertionError(answer);
+        throw new AssertionError(response);
     }
 
-    static ErrorCode refusal(Answer<?> answer) {
-        if (answer instanceof Answer.Refused<?> refused) {
-            return refused.rejected().reason();
+    static ErrorCode rejection(CallResult<?> response) {
+        if (response instanceof CallResult.Failure<?> rejected) {
+            return rejected.rejected().reason();
         }
-        throw new AssertionError(answer);
+        throw new AssertionError(response);
     }
 
     @SuppressWarnings("unchecked") // each test reads only the result type of its own request
-    static CompletableFuture<Answer<Object>> ask(
-            ShardRuntime<GroupRequest<?>, GroupEntry> of, GroupRequest<?> request) {
-        var answer = new CompletableFuture<Answer<Object>>();
-        of.submit(0, Call.of((GroupRequest<Object>) request, answer));
-        return answer;
+    static CompletableFuture<CallResult<Object>> ask(
+            CoordinatorRuntime<GroupRequest<?>, GroupEntry> of, GroupRequest<?> request) {
+        var response = new CompletableFuture<CallResult<Object>>();
+        of.submit(0, Call.of((GroupRequest<Object>) request, response));
+        return response;
     }
 }

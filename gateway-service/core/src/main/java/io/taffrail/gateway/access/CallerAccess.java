@@ -8,8 +8,8 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 public final class CallerAccess {
 
     /** The message for a client that sends no credentials where they are required. */
-    public static final String SIGN_IN =
+    public static final String AUTHENTICATION_REQUIRED =
             "authentication is required: send a user name and password (Basic), an API key (X-API-Key)"
                     + " or a token (Bearer)";
 
     /** More than any request checks before it reads its body. */
     private static final int USED_MAX = 4;
 
-    private final CallerRights rights;
-    private volatile Shown shown;
+    private final CallerPermissions permissions;
+    private volatile Identity identity;
     private volatile @Nullable ScopedAccess scoped;
     private volatile List<Permission> used = List.of();
 
@@ -39,41 +39,43 @@ public final class CallerAccess {
 
     /**
      * What the caller has authenticated with.
+     *
      * @param clientId a client id as in Kafka, for quotas; empty if there is none
      * @param scope null unless the credential is a token that is restricted to some records
      */
-    record Shown(
+    record Identity(
             Caller caller, String clientId, Credential credential, @Nullable TokenScope scope) {}
 
-    CallerAccess(CallerRights rights, Shown shown) {
-        this.rights = rights;
-        this.shown = shown;
+    CallerAccess(CallerPermissions permissions, Identity identity) {
+        this.permissions = permissions;
+        this.identity = identity;
     }
 
     /** For operations that the gateway performs for itself. */
     public static CallerAccess unlimited() {
-        return new CallerRights(() -> AccessRules.NONE, () -> AccessImage.EMPTY, Clock.system())
+        return new CallerPermissions(
+                        () -> AccessRules.NONE, () -> AccessImage.EMPTY, Clock.system())
                 .anonymous("");
     }
 
     public Caller caller() {
-        return shown.caller();
+        return identity.caller();
     }
 
     public Credential credential() {
-        return shown.credential();
+        return identity.credential();
     }
 
     /** The scope of the caller's token; null if the caller has its full permissions. */
     public @Nullable TokenScope scope() {
-        return shown.scope();
+        return identity.scope();
     }
 
     /** The same caller under a client id, for quotas. */
     public CallerAccess withClientId(String clientId) {
-        Shown by = shown;
+        Identity by = identity;
         return new CallerAccess(
-                rights, new Shown(by.caller(), clientId, by.credential(), by.scope()));
+                permissions, new Identity(by.caller(), clientId, by.credential(), by.scope()));
     }
 
     /**
@@ -81,23 +83,25 @@ public final class CallerAccess {
      * share.
      */
     public CallerAccess lasting() {
-        Shown by = shown;
+        Identity by = identity;
         return new CallerAccess(
-                rights, new Shown(by.caller(), by.clientId(), Credential.LASTING, by.scope()));
+                permissions,
+                new Identity(by.caller(), by.clientId(), Credential.LASTING, by.scope()));
     }
 
     /** Whether required credentials are missing. */
     public boolean isMissing() {
-        return shown.credential() == Credential.MISSING;
+        return identity.credential() == Credential.MISSING;
     }
 
     /**
      * Switches to a credential that the caller has sent later on the same socket.
+     *
      * @return false if it is for another user or another scope
      */
     public boolean renew(CallerAccess later) {
-        Shown before = shown;
-        Shown after = later.shown;
+        Identity before = identity;
+        Identity after = later.identity;
         boolean isSame =
                 before.caller().principal().equals(after.caller().principal())
                         && (before.scope() == null
@@ -106,23 +110,26 @@ public final class CallerAccess {
         if (!isMissing() && !isSame) {
             return false;
         }
-        shown = after;
+        identity = after;
         return true;
     }
 
-    /** The caller's current permissions. They apply only while {@link #end} returns null. */
+    /**
+     * The caller's current permissions. They apply only while {@link #authenticationError} returns
+     * null.
+     */
     public Access now() {
-        Shown by = shown;
+        Identity by = identity;
         if (by.credential() == Credential.MISSING) {
             return new NoAccess(by.caller());
         }
-        Access all = rights.now(by.caller());
+        Access all = permissions.now(by.caller());
         if (by.scope() == null) {
             return all;
         }
         // Returns the same object while nothing changes, so that results can be cached.
         ScopedAccess known = scoped;
-        if (known == null || known.ofMaker() != all || known.scope() != by.scope()) {
+        if (known == null || known.creatorAccess() != all || known.scope() != by.scope()) {
             known = new ScopedAccess(all, by.scope());
             scoped = known;
         }
@@ -130,28 +137,28 @@ public final class CallerAccess {
     }
 
     public AccessRules rules() {
-        return rights.rules();
+        return permissions.rules();
     }
 
     /** Whether ACLs are enforced. Otherwise all operations are allowed. */
     public boolean areAclsOn() {
-        return rights.rules().settings().areAclsOn();
+        return permissions.rules().settings().areAclsOn();
     }
 
     /** Returns a rejection if the caller is not or no longer authenticated, or else null. */
-    public @Nullable Rejected end() {
-        Shown by = shown;
-        if (rights.holds(by.credential())) {
+    public @Nullable Rejection authenticationError() {
+        Identity by = identity;
+        if (permissions.isValid(by.credential())) {
             return null;
         }
-        return new Rejected(ErrorCode.SASL_AUTHENTICATION_FAILED, whyEnded(by));
+        return new Rejection(ErrorCode.SASL_AUTHENTICATION_FAILED, authenticationMessage(by));
     }
 
-    private String whyEnded(Shown by) {
+    private String authenticationMessage(Identity by) {
         if (by.credential() == Credential.MISSING) {
-            return SIGN_IN;
+            return AUTHENTICATION_REQUIRED;
         }
-        if (by.scope() != null && rights.hasExpired(by.credential())) {
+        if (by.scope() != null && permissions.hasExpired(by.credential())) {
             return "the token expired at "
                     + Instant.ofEpochMilli(by.credential().expiresMs())
                     + ": request a new one";
@@ -168,14 +175,14 @@ public final class CallerAccess {
      * Returns a rejection if the caller is not currently authorized for the operation, or else
      * null.
      */
-    public @Nullable Rejected objection(Operation operation, ResourceKind kind, String name) {
-        Rejected over = end();
+    public @Nullable Rejection rejection(Operation operation, ResourceKind kind, String name) {
+        Rejection over = authenticationError();
         if (over != null) {
             return over;
         }
         Access access = now();
         if (!access.allows(operation, kind, name)) {
-            return Refusals.of(shown, operation, kind, name);
+            return AccessErrors.of(identity, operation, kind, name);
         }
         if (!access.isUnlimited() && used.size() < USED_MAX) {
             var permission = new Permission(operation, kind, name);
@@ -188,66 +195,66 @@ public final class CallerAccess {
     }
 
     /** Repeats the checks with which a request began, once its body has arrived. */
-    public @Nullable Rejected withdrawn() {
+    public @Nullable Rejection recheck() {
         for (Permission each : used) {
             if (!now().allows(each.operation(), each.kind(), each.name())) {
-                return Refusals.of(shown, each.operation(), each.kind(), each.name());
+                return AccessErrors.of(identity, each.operation(), each.kind(), each.name());
             }
         }
-        return end();
+        return authenticationError();
     }
 
     boolean hasExpired() {
-        return rights.hasExpired(shown.credential());
+        return permissions.hasExpired(identity.credential());
     }
 
-    /** As {@link #objection}, for the cluster resource. */
-    public @Nullable Rejected objectionOnCluster(Operation operation) {
-        return objection(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
+    /** As {@link #rejection}, for the cluster resource. */
+    public @Nullable Rejection rejectionOnCluster(Operation operation) {
+        return rejection(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
     }
 
     /**
      * Returns a rejection if the token's key or rate restriction forbids the record, or else null.
      * Does not check the Write permission.
      */
-    public @Nullable Rejected objectionToRecord(byte @Nullable [] key) {
-        TokenScope scope = shown.scope();
-        return scope == null ? null : rights.objection(scope, key);
+    public @Nullable Rejection rejectionOfRecord(byte @Nullable [] key) {
+        TokenScope scope = identity.scope();
+        return scope == null ? null : permissions.rejection(scope, key);
     }
 
     /**
      * Returns a rejection if the token does not allow that key, or else null. Does not check the
      * topic's ACLs.
      */
-    public @Nullable Rejected objectionToKey(byte[] key) {
-        TokenScope scope = shown.scope();
-        return scope == null || scope.hasKey(key) ? null : Refusals.ofKey(scope, "accesses");
+    public @Nullable Rejection rejectionOfKey(byte[] key) {
+        TokenScope scope = identity.scope();
+        return scope == null || scope.hasKey(key) ? null : AccessErrors.ofKey(scope, "accesses");
     }
 
     /** Whether that quota applies to the caller. */
     public boolean hasQuota(QuotaKey key) {
-        return rights.hasQuotas()
-                && rights.hasQuota(shown.caller().principal(), shown.clientId(), key);
+        return permissions.hasQuotas()
+                && permissions.hasQuota(identity.caller().principal(), identity.clientId(), key);
     }
 
     /** Returns a rejection if the caller is throttled, or else null. */
-    public @Nullable Rejected overQuota(QuotaKey key) {
+    public @Nullable Rejection overQuota(QuotaKey key) {
         long waitMs = waitMs(key);
-        return waitMs == 0 ? null : Refusals.overQuota(shown, key, waitMs);
+        return waitMs == 0 ? null : AccessErrors.overQuota(identity, key, waitMs);
     }
 
     /** How long the caller is throttled; 0 if it is within its quota. */
     public long waitMs(QuotaKey key) {
-        return rights.use(shown.caller().principal(), shown.clientId(), key, 0);
+        return permissions.use(identity.caller().principal(), identity.clientId(), key, 0);
     }
 
     /** Records usage against the quota. */
-    public void uses(QuotaKey key, long amount) {
-        rights.use(shown.caller().principal(), shown.clientId(), key, amount);
+    public void recordUsage(QuotaKey key, long amount) {
+        permissions.use(identity.caller().principal(), identity.clientId(), key, amount);
     }
 
     /** Whether the caller is the anonymous user. */
-    static boolean isAnonymous(Shown by) {
+    static boolean isAnonymous(Identity by) {
         return by.caller().principal().equals(Principal.ANONYMOUS);
     }
 }

@@ -43,12 +43,12 @@ public final class Credential {
     }
 
     /** Whether the caller could still authenticate with it. */
-    public boolean holds(AccessImage users, long nowMs) {
+    public boolean isValid(AccessImage users, long nowMs) {
         if (nowMs >= expiresMs) {
             return false;
         }
         if (checkedWith != users) {
-            if (!origin.holds(users, user)) {
+            if (!origin.isValid(users, user)) {
                 return false;
             }
             checkedWith = users;

@@ -6,18 +6,18 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 
 /** The permissions of a token, limited to those that its creator currently has. */
-record ScopedAccess(Access ofMaker, TokenScope scope) implements Access {
+record ScopedAccess(Access creatorAccess, TokenScope scope) implements Access {
 
     @Override
     public Caller caller() {
-        return ofMaker.caller();
+        return creatorAccess.caller();
     }
 
     @Override
     public boolean allows(Operation operation, ResourceKind kind, String name) {
         return kind == ResourceKind.TOPIC
                 && scope.allows(operation, name)
-                && ofMaker.allows(operation, kind, name);
+                && creatorAccess.allows(operation, kind, name);
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The scope of a browser token, within its creator's permissions.
+ *
  * @param id the token's id
  * @param operations READ, WRITE or both
  * @param key the key or key prefix of all records that it reads and writes; null for any key

@@ -73,13 +73,13 @@ final class Attributes {
                     throw new BadEvent("specversion is " + value + ": only 1.0 is supported");
                 }
             }
-            case "id", "type", "subject" -> requireSome(name, value);
+            case "id", "type", "subject" -> requireNonEmpty(name, value);
             case "source" -> {
-                requireSome(name, value);
+                requireNonEmpty(name, value);
                 uri(name, value);
             }
             case "dataschema" -> {
-                requireSome(name, value);
+                requireNonEmpty(name, value);
                 if (!uri(name, value).isAbsolute()) {
                     throw new BadEvent(
                             "dataschema " + value + " has no scheme: use an absolute URI");
@@ -100,7 +100,7 @@ final class Attributes {
         }
     }
 
-    private static void requireSome(String name, String value) throws BadEvent {
+    private static void requireNonEmpty(String name, String value) throws BadEvent {
         if (value.isEmpty()) {
             throw new BadEvent(name + " is empty: specify a value");
         }

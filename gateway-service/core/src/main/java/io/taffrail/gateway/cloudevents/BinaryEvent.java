@@ -22,7 +22,7 @@ public final class BinaryEvent {
 
     /**
      * @param headers lower-case names without the prefix, and values as the container returns them:
-     * one character for each byte
+     *     one character for each byte
      * @param contentType the type of the body, or null
      * @param body null if there is none
      */

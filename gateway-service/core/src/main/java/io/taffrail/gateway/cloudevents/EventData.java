@@ -22,18 +22,19 @@ final class EventData {
 
     /**
      * Appends {@code datacontenttype} and {@code data} or {@code data_base64}, each after a comma.
+     *
      * @param value null for an event without data
-     * @param isTypeFound whether a missing type may be inferred from the bytes; an event that was
-     * sent without one keeps none
+     * @param infersType whether a missing type may be inferred from the bytes; an event that was
+     *     sent without one keeps none
      */
     static void append(
             JsonBytes out,
             @Nullable String contentType,
             byte @Nullable [] value,
-            boolean isTypeFound) {
-        Form form = value == null ? Form.BYTES : form(contentType, value, isTypeFound);
+            boolean infersType) {
+        Form form = value == null ? Form.BYTES : form(contentType, value, infersType);
         String type = contentType;
-        if (type == null && value != null && isTypeFound) {
+        if (type == null && value != null && infersType) {
             type =
                     switch (form) {
                         case JSON -> "application/json";
@@ -55,14 +56,14 @@ final class EventData {
         }
     }
 
-    private static Form form(@Nullable String contentType, byte[] value, boolean isTypeFound) {
+    private static Form form(@Nullable String contentType, byte[] value, boolean infersType) {
         String mediaType = contentType == null ? "" : mediaType(contentType);
         boolean mayBeJson = contentType == null || isJson(mediaType);
         if (mayBeJson && JsonScanner.isJson(value, 0, value.length)) {
             return Form.JSON;
         }
         // Without a type, a reader assumes JSON, so text is written only together with its type.
-        boolean mayBeText = contentType == null ? isTypeFound : isText(mediaType);
+        boolean mayBeText = contentType == null ? infersType : isText(mediaType);
         return mayBeText && Utf8.isValid(value, 0, value.length) ? Form.TEXT : Form.BYTES;
     }
 

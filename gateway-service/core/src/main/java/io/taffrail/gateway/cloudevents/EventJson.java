@@ -52,7 +52,7 @@ public final class EventJson {
         if (headers.isBinary()) {
             attributes(headers, out);
         } else {
-            place(record, out);
+            wrapperAttributes(record, out);
         }
         String contentType = headers.contentType();
         boolean isDecoded = shown != stored;
@@ -75,7 +75,7 @@ public final class EventJson {
         }
     }
 
-    private void place(BatchReader record, JsonBytes out) {
+    private void wrapperAttributes(BatchReader record, JsonBytes out) {
         out.ascii("\"specversion\":\"1.0\",\"id\":");
         out.string(topic + ":" + partition + ":" + record.offset());
         out.ascii(",\"source\":").string("/topics/" + topic);

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event in the form in which it will be stored.
+ *
  * @param attributes by name, so that one can be used as the key
  * @param value the record's value: the event's data, or the whole event if it was sent as one
- * document; null for an event without data
+ *     document; null for an event without data
  * @param headers the record's headers, as the Kafka binding names them
  */
 public record ReceivedEvent(

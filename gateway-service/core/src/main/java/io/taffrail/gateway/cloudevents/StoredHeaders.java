@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event attributes in a record's headers (Kafka binding, section 3). Any client may have
  * written them, so headers that are not valid attributes are ignored.
+ *
  * @param contentType null if absent
  * @param attributes by name, without the prefix
  */

@@ -31,14 +31,14 @@ public final class StructuredEvent {
         byte @Nullable [] data = null;
         byte[] document = event.value();
         if (document != null) {
-            var members = new JsonObject(document, 0, document.length);
-            while (members.next()) {
-                if (members.name().equals("data") && !members.isNull()) {
+            var fields = new JsonObject(document, 0, document.length);
+            while (fields.next()) {
+                if (fields.name().equals("data") && !fields.isNull()) {
                     String type = event.attributes().get(Attributes.DATA_CONTENT_TYPE);
-                    boolean isText = members.isString() && type != null && !EventData.isJson(type);
-                    data = isText ? members.text().getBytes(StandardCharsets.UTF_8) : members.raw();
-                } else if (members.name().equals("data_base64")) {
-                    data = LenientBase64.decode(members.text());
+                    boolean isText = fields.isString() && type != null && !EventData.isJson(type);
+                    data = isText ? fields.text().getBytes(StandardCharsets.UTF_8) : fields.raw();
+                } else if (fields.name().equals("data_base64")) {
+                    data = LenientBase64.decode(fields.text());
                 }
             }
         }
@@ -63,13 +63,14 @@ public final class StructuredEvent {
                         && body[start] == '['
                         && JsonScanner.isJson(body, start, body.length);
         if (!isArray) {
-            throw no("a batch must be a JSON array of events", body, 0, body.length);
+            throw invalid("a batch must be a JSON array of events", body, 0, body.length);
         }
         return new JsonArray(body, start, body.length);
     }
 
     /**
      * Reads one element of a batch.
+     *
      * @param index its zero-based index
      */
     public static ReceivedEvent read(byte[] body, int from, int to, int index) throws BadEvent {
@@ -85,7 +86,7 @@ public final class StructuredEvent {
     private static ReceivedEvent read(byte[] bytes, int from, int to, String contentType)
             throws BadEvent {
         if (!JsonObject.isObject(bytes, from, to)) {
-            throw no("an event must be a JSON object", bytes, from, to);
+            throw invalid("an event must be a JSON object", bytes, from, to);
         }
         Map<String, String> attributes = attributes(new JsonObject(bytes, from, to));
         return new ReceivedEvent(
@@ -98,46 +99,46 @@ public final class StructuredEvent {
      * An error with the position of the invalid JSON, or with the given message if the JSON is
      * valid.
      */
-    private static BadEvent no(String otherKind, byte[] bytes, int from, int to) {
+    private static BadEvent invalid(String otherKind, byte[] bytes, int from, int to) {
         JsonFault fault = JsonFault.of(bytes, from, to);
         return new BadEvent(fault == null ? otherKind : "invalid JSON at " + fault);
     }
 
-    private static Map<String, String> attributes(JsonObject members) throws BadEvent {
+    private static Map<String, String> attributes(JsonObject fields) throws BadEvent {
         var attributes = new Attributes();
         String data = null;
-        while (members.next()) {
-            boolean isData = members.name().equals("data") || members.name().equals("data_base64");
+        while (fields.next()) {
+            boolean isData = fields.name().equals("data") || fields.name().equals("data_base64");
             if (isData) {
                 if (data != null) {
                     throw new BadEvent(
-                            members.name()
+                            fields.name()
                                     + " and "
                                     + data
                                     + " are mutually exclusive: omit one of them");
                 }
-                data = members.name();
-                requireBase64(members);
-            } else if (!members.isNull()) {
+                data = fields.name();
+                requireBase64(fields);
+            } else if (!fields.isNull()) {
                 // Null means that the attribute is absent (section 2.2).
-                attributes.put(members.name(), value(members));
+                attributes.put(fields.name(), value(fields));
             }
         }
         return attributes.complete();
     }
 
-    private static void requireBase64(JsonObject member) throws BadEvent {
-        boolean isBase64 = member.name().equals("data_base64");
-        if (isBase64 && (!member.isString() || LenientBase64.decode(member.text()) == null)) {
+    private static void requireBase64(JsonObject field) throws BadEvent {
+        boolean isBase64 = field.name().equals("data_base64");
+        if (isBase64 && (!field.isString() || LenientBase64.decode(field.text()) == null)) {
             throw new BadEvent("data_base64 is not a base64 string");
         }
     }
 
     /** An attribute's canonical text. Only strings, booleans and 32-bit integers have one. */
-    private static String value(JsonObject member) throws BadEvent {
-        String text = member.text();
+    private static String value(JsonObject field) throws BadEvent {
+        String text = field.text();
         boolean isCore =
-                switch (member.name()) {
+                switch (field.name()) {
                     case "specversion",
                             "id",
                             "source",
@@ -150,11 +151,11 @@ public final class StructuredEvent {
                     default -> false;
                 };
         boolean isPlain = text.equals("true") || text.equals("false") || isInteger(text);
-        if (member.isString() || (isPlain && !isCore)) {
+        if (field.isString() || (isPlain && !isCore)) {
             return text;
         }
         throw new BadEvent(
-                member.name()
+                field.name()
                         + " is "
                         + text
                         + (isCore

@@ -24,20 +24,20 @@ final class Anchor {
     private static final int ESCAPE_BYTES = 6;
 
     /** The non-ASCII letters that are case variants of i, s or k. */
-    private static final String STRANGE_CASES = "\u0130\u0131\u017f\u212a";
+    private static final String NON_ASCII_VARIANTS = "\u0130\u0131\u017f\u212a";
 
     private final byte[] text;
     private final byte[] cases = new byte[256];
     private final int[] skips = new int[256];
     private final int skipAfterLast;
     private final boolean[] letters = new boolean[ASCII_END];
-    private final boolean hasStrangeCases;
+    private final boolean hasNonAsciiVariants;
 
-    private Anchor(String text, boolean isAnyCase) {
+    private Anchor(String text, boolean ignoreCase) {
         this.text = text.getBytes(StandardCharsets.US_ASCII);
         for (int i = 0; i < cases.length; i++) {
             boolean isCapital = i >= 'A' && i <= 'Z';
-            cases[i] = (byte) (isAnyCase && isCapital ? i + ('a' - 'A') : i);
+            cases[i] = (byte) (ignoreCase && isCapital ? i + ('a' - 'A') : i);
         }
         int last = this.text.length - 1;
         int beforeLast = -1;
@@ -55,12 +55,12 @@ final class Anchor {
         for (byte letter : this.text) {
             letters[letter] = true;
         }
-        hasStrangeCases = isAnyCase && (letters['i'] || letters['s'] || letters['k']);
+        hasNonAsciiVariants = ignoreCase && (letters['i'] || letters['s'] || letters['k']);
     }
 
     /** The anchor of a text, or null if it has none. */
-    static @Nullable Anchor of(String text, boolean isAnyCase) {
-        String known = isAnyCase ? text.toLowerCase(Locale.ROOT) : text;
+    static @Nullable Anchor of(String text, boolean ignoreCase) {
+        String known = ignoreCase ? text.toLowerCase(Locale.ROOT) : text;
         String longest = "";
         int from = 0;
         for (int i = 0; i <= known.length(); i++) {
@@ -69,7 +69,7 @@ final class Anchor {
                 from = i + 1;
             }
         }
-        return longest.isEmpty() ? null : new Anchor(longest, isAnyCase);
+        return longest.isEmpty() ? null : new Anchor(longest, ignoreCase);
     }
 
     private static boolean isPlain(char c) {
@@ -79,7 +79,7 @@ final class Anchor {
 
     /** False only if the anchor is certainly absent, in any spelling. */
     boolean mayBeIn(byte[] bytes, int from, int to) {
-        return isIn(bytes, from, to) || mayBeUnusual(bytes, from, to);
+        return isIn(bytes, from, to) || mayHaveVariant(bytes, from, to);
     }
 
     private boolean isIn(byte[] bytes, int from, int to) {
@@ -112,14 +112,14 @@ final class Anchor {
      * Whether one of its characters appears as an escape such as <code>&#92;u003c</code>, or as a
      * non-ASCII case variant.
      */
-    private boolean mayBeUnusual(byte[] bytes, int from, int to) {
+    private boolean mayHaveVariant(byte[] bytes, int from, int to) {
         ByteBuffer longs = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        int at = unusual(longs, from, to);
+        int at = nextSpecialByte(longs, from, to);
         while (at < to) {
-            if (bytes[at] == '\\' ? isEscaped(bytes, at, to) : isStrangeCase(bytes, at, to)) {
+            if (bytes[at] == '\\' ? isEscaped(bytes, at, to) : isNonAsciiVariant(bytes, at, to)) {
                 return true;
             }
-            at = unusual(longs, at + 1, to);
+            at = nextSpecialByte(longs, at + 1, to);
         }
         return false;
     }
@@ -128,8 +128,8 @@ final class Anchor {
      * Finds the next backslash or, if case variants matter, non-ASCII byte. Scans eight bytes at a
      * time.
      */
-    private int unusual(ByteBuffer longs, int from, int to) {
-        long highBits = hasStrangeCases ? HIGH_BITS : 0;
+    private int nextSpecialByte(ByteBuffer longs, int from, int to) {
+        long highBits = hasNonAsciiVariants ? HIGH_BITS : 0;
         int at = from;
         while (at + Long.BYTES <= to) {
             long eight = longs.getLong(at);
@@ -142,14 +142,14 @@ final class Anchor {
             }
             at += Long.BYTES;
         }
-        while (at < to && isUsual(longs.get(at))) {
+        while (at < to && isOrdinaryByte(longs.get(at))) {
             at++;
         }
         return at;
     }
 
-    private boolean isUsual(byte b) {
-        return b != '\\' && (b >= 0 || !hasStrangeCases);
+    private boolean isOrdinaryByte(byte b) {
+        return b != '\\' && (b >= 0 || !hasNonAsciiVariants);
     }
 
     private boolean isEscaped(byte[] bytes, int backslash, int to) {
@@ -163,11 +163,11 @@ final class Anchor {
         }
         return code < ASCII_END
                 ? code >= 0 && letters[cases[code]]
-                : hasStrangeCases && STRANGE_CASES.indexOf(code) >= 0;
+                : hasNonAsciiVariants && NON_ASCII_VARIANTS.indexOf(code) >= 0;
     }
 
     /** Checks only the first two bytes. */
-    private static boolean isStrangeCase(byte[] bytes, int at, int to) {
+    private static boolean isNonAsciiVariant(byte[] bytes, int at, int to) {
         int second = at + 1 < to ? bytes[at + 1] & 0xff : 0;
         return switch (bytes[at] & 0xff) {
             case 0xc4 -> second == 0xb0 || second == 0xb1;

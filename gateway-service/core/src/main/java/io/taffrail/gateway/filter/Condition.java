@@ -23,7 +23,7 @@ public sealed interface Condition {
     /**
      * Matches the operand either literally, or without its surrounding quotes, spaces or extra =.
      */
-    record Either(Condition literal, Condition meant) implements Condition {}
+    record Either(Condition literal, Condition normalized) implements Condition {}
 
     /** The key, the value or a header contains this text, ignoring case. */
     record HasText(String text) implements Condition {}

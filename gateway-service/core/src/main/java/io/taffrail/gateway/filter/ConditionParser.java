@@ -58,7 +58,7 @@ public final class ConditionParser {
         if (text.isBlank() || text.equals("\"\"")) {
             return null;
         }
-        Expression expression = Expression.cut(text);
+        Expression expression = Expression.split(text);
         if (expression == null) {
             return new HasText(text);
         }
@@ -132,8 +132,8 @@ public final class ConditionParser {
             return null;
         }
         // For example /orders/<id>, which is not a comparison.
-        boolean hasNoBound = operand.matches("|.*[<>].*");
-        if (isComparison && expression.operator() != Operator.NOT_EQUAL && hasNoBound) {
+        boolean hasNoOperand = operand.matches("|.*[<>].*");
+        if (isComparison && expression.operator() != Operator.NOT_EQUAL && hasNoOperand) {
             return null;
         }
         Function<String, Condition> at =
@@ -176,7 +176,7 @@ public final class ConditionParser {
         if (text.isBlank() || text.equals("\"\"")) {
             return "specify what to search for";
         }
-        Expression cut = Expression.cut(text);
+        Expression cut = Expression.split(text);
         if (cut != null && JOINED.matcher(cut.operand()).matches()) {
             return "repeat the parameter for each condition, all of which must match";
         }
@@ -186,14 +186,14 @@ public final class ConditionParser {
                 && unquote(expression.operand()) == null) {
             return "a value in double quotes must be a JSON string, in which \" and \\ are escaped with \\";
         }
-        String meant = expression == null ? null : meant(expression);
+        String meant = expression == null ? null : suggestion(expression);
         String quoted = "the text in quotes, \"" + text + "\"";
         boolean isNoAdvice = meant == null || meant.equals(text);
         return isNoAdvice ? "use " + quoted : "use " + meant + ", or " + quoted;
     }
 
     /** The condition that the user probably intended, or null. */
-    private static @Nullable String meant(Expression expression) {
+    private static @Nullable String suggestion(Expression expression) {
         String name = expression.name();
         var stray = STRAY_SIGN.matcher(expression.operand());
         Expression likely = expression;

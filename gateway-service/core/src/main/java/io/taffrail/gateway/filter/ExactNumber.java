@@ -64,8 +64,8 @@ final class ExactNumber {
 
     private static boolean isShortInteger(byte[] bytes, int from, int to) {
         int digits = from < to && bytes[from] == '-' ? from + 1 : from;
-        boolean hasOtherForm = to - digits > 1 && bytes[digits] == '0';
-        if (to == digits || to - digits > LONG_DIGITS || hasOtherForm) {
+        boolean hasLeadingZero = to - digits > 1 && bytes[digits] == '0';
+        if (to == digits || to - digits > LONG_DIGITS || hasLeadingZero) {
             return false;
         }
         for (int i = digits; i < to; i++) {

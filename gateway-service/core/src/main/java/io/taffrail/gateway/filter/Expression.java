@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The text of a condition, split at its operator.
+ *
  * @param name the text before the operator
  * @param operand the text after it
  */
@@ -14,7 +15,7 @@ record Expression(String name, Operator operator, String operand) {
      * {@code <} or {@code >} if there is no {@code =}. A field name may therefore contain these
      * characters if {@code =} follows. Returns null if the text has no operator.
      */
-    static @Nullable Expression cut(String text) {
+    static @Nullable Expression split(String text) {
         int equals = text.indexOf('=');
         if (equals >= 0) {
             Operator operator = equals == 0 ? Operator.EQUAL : before(text.charAt(equals - 1));

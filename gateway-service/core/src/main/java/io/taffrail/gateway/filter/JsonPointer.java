@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record JsonPointer(List<String> steps) {
 
-    static final int NOT_THERE = -1;
+    static final int NOT_FOUND = -1;
 
     /** A tilde must be part of an escape. */
     private static final Pattern POINTER = Pattern.compile("/(?:[^~]++|~[01])*+");
@@ -38,7 +38,7 @@ public record JsonPointer(List<String> steps) {
     }
 
     /** The last step that can only be a field name, or an empty string. */
-    String memberName() {
+    String fieldName() {
         return steps.reversed().stream()
                 .filter(step -> !INDEX.matcher(step).matches() && !step.equals("-"))
                 .findFirst()
@@ -61,12 +61,13 @@ public record JsonPointer(List<String> steps) {
             for (int i = 0; i < names.length; i++) {
                 String step = steps.get(i);
                 names[i] = step.getBytes(StandardCharsets.UTF_8);
-                indexes[i] = INDEX.matcher(step).matches() ? Integer.parseInt(step) : NOT_THERE;
+                indexes[i] = INDEX.matcher(step).matches() ? Integer.parseInt(step) : NOT_FOUND;
             }
         }
 
         /**
-         * The start of the value, or {@link #NOT_THERE}.
+         * The start of the value, or {@link #NOT_FOUND}.
+         *
          * @param json valid JSON in the given range
          */
         int find(byte[] json, int from, int to) {
@@ -74,15 +75,15 @@ public record JsonPointer(List<String> steps) {
             for (int step = 0; step < names.length && at >= 0; step++) {
                 at =
                         switch (json[at]) {
-                            case '{' -> member(json, at, to, names[step]);
+                            case '{' -> field(json, at, to, names[step]);
                             case '[' -> element(json, at, to, indexes[step]);
-                            default -> NOT_THERE;
+                            default -> NOT_FOUND;
                         };
             }
             return at;
         }
 
-        private static int member(byte[] json, int object, int to, byte[] name) {
+        private static int field(byte[] json, int object, int to, byte[] name) {
             int at = JsonScanner.skipSpace(json, object + 1, to);
             while (json[at] != '}') {
                 int nameEnd = JsonScanner.endOfValue(json, at, to);
@@ -91,9 +92,9 @@ public record JsonPointer(List<String> steps) {
                 if (JsonText.isString(json, at, nameEnd, name)) {
                     return value;
                 }
-                at = behindComma(json, JsonScanner.endOfValue(json, value, to), to);
+                at = afterComma(json, JsonScanner.endOfValue(json, value, to), to);
             }
-            return NOT_THERE;
+            return NOT_FOUND;
         }
 
         private static int element(byte[] json, int array, int to, int index) {
@@ -102,13 +103,13 @@ public record JsonPointer(List<String> steps) {
                 if (left == 0) {
                     return at;
                 }
-                at = behindComma(json, JsonScanner.endOfValue(json, at, to), to);
+                at = afterComma(json, JsonScanner.endOfValue(json, at, to), to);
             }
-            return NOT_THERE;
+            return NOT_FOUND;
         }
 
         /** The position of the next field or element, or of the closing bracket. */
-        private static int behindComma(byte[] json, int end, int to) {
+        private static int afterComma(byte[] json, int end, int to) {
             int at = JsonScanner.skipSpace(json, end, to);
             return json[at] == ',' ? JsonScanner.skipSpace(json, at + 1, to) : at;
         }

@@ -5,7 +5,7 @@ import io.taffrail.gateway.filter.Condition.HeaderIs;
 import io.taffrail.gateway.filter.Condition.KeyIs;
 import io.taffrail.gateway.filter.Condition.KeyStartsWith;
 import io.taffrail.gateway.filter.Condition.ValueAt;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
@@ -44,6 +44,7 @@ public final class RecordMatcher {
 
     /**
      * A record matches if it meets all conditions.
+     *
      * @param schemas the schemas that the records may use
      */
     public RecordMatcher(List<Condition> conditions, KnownSchemas schemas, String topic) {
@@ -57,7 +58,7 @@ public final class RecordMatcher {
                                                                 instanceof
                                                                 Condition.Either(KeyIs _, var _))
                                 && KeyVersions.of(schemas, topic)
-                                        instanceof Answer.Given<KeyVersions>(var known)
+                                        instanceof CallResult.Success<KeyVersions>(var known)
                         ? known
                         : KeyVersions.NONE;
         anchors = new ArrayList<>();
@@ -117,7 +118,7 @@ public final class RecordMatcher {
             case HeaderIs is -> List.of(is.name(), is.value());
             case ValueAt at when at.operator() == Operator.EQUAL ->
                     List.of(ValueTest.withoutZeros(at.operand()));
-            case ValueAt at -> List.of(at.pointer().memberName());
+            case ValueAt at -> List.of(at.pointer().fieldName());
             case HasText has -> List.of(has.text());
             case Condition.Either _ -> List.of();
         };
@@ -160,7 +161,7 @@ public final class RecordMatcher {
                 BytesTest value = new ValueTest(at)::holds;
                 BytesTest test =
                         at.operator() == Operator.EQUAL
-                                ? near(ValueTest.withoutZeros(at.operand()), false, value)
+                                ? anchored(ValueTest.withoutZeros(at.operand()), false, value)
                                 : value;
                 var typed = new SchemaValueTest(at);
                 yield record -> {
@@ -174,11 +175,11 @@ public final class RecordMatcher {
             }
             case Condition.Either either -> {
                 RecordTest literal = test(either.literal());
-                RecordTest meant = test(either.meant());
-                yield record -> literal.holds(record) || meant.holds(record);
+                RecordTest normalized = test(either.normalized());
+                yield record -> literal.holds(record) || normalized.holds(record);
             }
             case HasText has -> {
-                BytesTest test = near(has.text(), true, new TextSearch(has.text())::isIn);
+                BytesTest test = anchored(has.text(), true, new TextSearch(has.text())::isIn);
                 yield record -> hasText(record, test);
             }
         };
@@ -197,8 +198,8 @@ public final class RecordMatcher {
     }
 
     /** Runs the test only on bytes that may contain the text. */
-    private static BytesTest near(String text, boolean isAnyCase, BytesTest test) {
-        Anchor anchor = Anchor.of(text, isAnyCase);
+    private static BytesTest anchored(String text, boolean ignoreCase, BytesTest test) {
+        Anchor anchor = Anchor.of(text, ignoreCase);
         return anchor == null
                 ? test
                 : (bytes, from, to) ->

@@ -28,8 +28,8 @@ final class SchemaValueTest {
         if (bySchema.size() > SCHEMAS_MAX) {
             bySchema.clear();
         }
-        for (ValueTest reading : bySchema.computeIfAbsent(codec, this::readings)) {
-            Boolean result = reading.test(json.array(), 0, json.limit());
+        for (ValueTest interpretation : bySchema.computeIfAbsent(codec, this::interpretations)) {
+            Boolean result = interpretation.test(json.array(), 0, json.limit());
             if (result != null) {
                 return result;
             }
@@ -37,7 +37,7 @@ final class SchemaValueTest {
         return false;
     }
 
-    private List<ValueTest> readings(RecordCodec codec) {
+    private List<ValueTest> interpretations(RecordCodec codec) {
         List<String> steps = condition.pointer().steps();
         List<FieldQuery> queries = codec.queries(steps, condition.operand());
         Stream<FieldQuery> ordered =

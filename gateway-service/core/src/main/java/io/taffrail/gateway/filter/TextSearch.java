@@ -13,15 +13,15 @@ final class TextSearch {
     private final int[] wanted;
 
     /** The failure function: the length of the prefix that still matches after a mismatch. */
-    private final int[] shorter;
+    private final int[] fallback;
 
     TextSearch(String text) {
-        wanted = text.codePoints().map(TextSearch::anyCase).toArray();
-        shorter = new int[wanted.length + 1];
+        wanted = text.codePoints().map(TextSearch::foldCase).toArray();
+        fallback = new int[wanted.length + 1];
         int known = 0;
         for (int i = 1; i < wanted.length; i++) {
             known = after(known, wanted[i]);
-            shorter[i + 1] = known;
+            fallback[i + 1] = known;
         }
     }
 
@@ -57,7 +57,7 @@ final class TextSearch {
                 letter = length == 0 ? REPLACEMENT : decoded(bytes, at, length);
                 at += Math.max(1, length);
             }
-            found = after(found, anyCase(letter));
+            found = after(found, foldCase(letter));
             if (found == wanted.length) {
                 return true;
             }
@@ -68,13 +68,13 @@ final class TextSearch {
     private int after(int found, int letter) {
         int left = found;
         while (left > 0 && wanted[left] != letter) {
-            left = shorter[left];
+            left = fallback[left];
         }
         return wanted[left] == letter ? left + 1 : 0;
     }
 
     /** Folds the case of a letter. Both lowercase sigmas fold to the same value. */
-    private static int anyCase(int letter) {
+    private static int foldCase(int letter) {
         if (letter < 0x80) {
             return letter >= 'A' && letter <= 'Z' ? letter + ('a' - 'A') : letter;
         }

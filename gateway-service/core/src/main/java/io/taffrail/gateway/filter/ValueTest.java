@@ -21,7 +21,7 @@ final class ValueTest {
     private static final Pattern ZEROS =
             Pattern.compile("(-?\\d{1,99})(?:\\.0|(\\.\\d{0,99}[1-9])0)0*");
 
-    private final JsonPointer.Finder place;
+    private final JsonPointer.Finder finder;
     private final Operator operator;
     private final byte[] operand;
     private final byte[] shortOperand;
@@ -36,7 +36,7 @@ final class ValueTest {
     }
 
     ValueTest(Operator operator, FieldQuery query) {
-        this.place = new JsonPointer(query.path()).finder();
+        this.finder = new JsonPointer(query.path()).finder();
         this.operator = operator;
         this.operand = query.operand().getBytes(StandardCharsets.UTF_8);
         this.shortOperand = withoutZeros(query.operand()).getBytes(StandardCharsets.UTF_8);
@@ -53,8 +53,8 @@ final class ValueTest {
 
     /** Returns null if the valid JSON has no value of the expected kind at the pointer. */
     @Nullable Boolean test(byte[] value, int from, int to) {
-        int start = place.find(value, from, to);
-        if (start == JsonPointer.NOT_THERE) {
+        int start = finder.find(value, from, to);
+        if (start == JsonPointer.NOT_FOUND) {
             return null;
         }
         int end = JsonScanner.endOfValue(value, start, to);

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a text is not valid JSON or UTF-8, with the position of the error and how to fix it.
+ *
  * @param line one-based, within the checked range
  * @param column one-based, in characters
  */
@@ -44,7 +45,7 @@ public record JsonFault(int line, int column, String cause) {
      * Translates the position to an enclosing text in which the range starts after these lines and
      * columns.
      */
-    public JsonFault behind(int lines, int columns) {
+    public JsonFault offsetBy(int lines, int columns) {
         return new JsonFault(line + lines, line == 1 ? column + columns : column, cause);
     }
 

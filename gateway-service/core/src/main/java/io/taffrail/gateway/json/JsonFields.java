@@ -19,7 +19,7 @@ public record JsonFields(Map<String, JsonObject> byName) {
         Map<String, JsonObject> byName = new HashMap<>();
         while (object.next()) {
             if (!object.isNull()) {
-                byName.put(object.name(), object.member());
+                byName.put(object.name(), object.field());
             }
         }
         return new JsonFields(byName);
@@ -61,7 +61,7 @@ public record JsonFields(Map<String, JsonObject> byName) {
         }
         Long number = field.integer();
         if (number == null || number < 0) {
-            throw wrong(field, "a non-negative integer");
+            throw invalid(field, "a non-negative integer");
         }
         return number;
     }
@@ -74,7 +74,7 @@ public record JsonFields(Map<String, JsonObject> byName) {
         }
         T value = parse.apply(field.text());
         if (value == null) {
-            throw wrong(field, allowed);
+            throw invalid(field, allowed);
         }
         return value;
     }
@@ -86,7 +86,7 @@ public record JsonFields(Map<String, JsonObject> byName) {
             return new JsonFields(Map.of());
         }
         if (!field.isObject()) {
-            throw wrong(field, example);
+            throw invalid(field, example);
         }
         return of(field.object());
     }
@@ -98,7 +98,7 @@ public record JsonFields(Map<String, JsonObject> byName) {
             return null;
         }
         if (!field.isArray()) {
-            throw wrong(field, example);
+            throw invalid(field, example);
         }
         return texts(field);
     }
@@ -112,7 +112,7 @@ public record JsonFields(Map<String, JsonObject> byName) {
         return texts;
     }
 
-    public static IllegalArgumentException wrong(JsonObject field, String remedy) {
+    public static IllegalArgumentException invalid(JsonObject field, String remedy) {
         return new IllegalArgumentException(
                 "\"" + field.name() + "\" is " + field.text() + ": use " + remedy);
     }

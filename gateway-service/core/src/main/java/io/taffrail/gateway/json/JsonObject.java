@@ -98,16 +98,16 @@ public final class JsonObject {
     }
 
     /** A snapshot of the current field, which is not affected when this cursor advances. */
-    public JsonObject member() {
+    public JsonObject field() {
         return value(bytes, name, valueStart, valueEnd);
     }
 
     static JsonObject value(byte[] bytes, String name, int valueStart, int valueEnd) {
-        var member = new JsonObject(bytes, valueStart, valueEnd);
-        member.name = name;
-        member.valueStart = valueStart;
-        member.valueEnd = valueEnd;
-        return member;
+        var field = new JsonObject(bytes, valueStart, valueEnd);
+        field.name = name;
+        field.valueStart = valueStart;
+        field.valueEnd = valueEnd;
+        return field;
     }
 
     /** A cursor over the elements of the current field's value. */

@@ -29,8 +29,8 @@ public final class JsonScanner {
         if (end < 0) {
             return ~end;
         }
-        int behind = skipSpace(bytes, end, to);
-        return behind == to ? NONE : behind;
+        int after = skipSpace(bytes, end, to);
+        return after == to ? NONE : after;
     }
 
     /**

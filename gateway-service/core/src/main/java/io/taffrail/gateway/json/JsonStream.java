@@ -62,6 +62,7 @@ public final class JsonStream {
     /**
      * The next object, which is valid JSON, or null at the end. Blocks until the client has sent
      * it.
+     *
      * @throws Malformed if the input is not an object, or exceeds the size limit
      */
     public byte @Nullable [] next() throws IOException, InterruptedException, Malformed {
@@ -123,7 +124,7 @@ public final class JsonStream {
             String found = b < 0 ? "a non-ASCII character" : "'" + (char) b + "'";
             throw new Malformed(
                     new JsonFault(1, 1, "it starts with " + found + " instead of {")
-                            .behind(lines, columns)
+                            .offsetBy(lines, columns)
                             .toString(),
                     false);
         }
@@ -147,7 +148,7 @@ public final class JsonStream {
         return new Malformed(
                 fault == null
                         ? "it is not an object"
-                        : "invalid JSON at " + fault.behind(lines, columns),
+                        : "invalid JSON at " + fault.offsetBy(lines, columns),
                 false);
     }
 

@@ -13,6 +13,7 @@ public final class JsonText {
 
     /**
      * Whether the string in the range, which includes both quotes, has this content.
+     *
      * @param content as UTF-8
      */
     public static boolean isString(byte[] json, int quote, int end, byte[] content) {

@@ -6,7 +6,7 @@ public final class Utf8 {
     private Utf8() {}
 
     /** The start of the text after an optional byte-order mark. */
-    public static int behindMark(byte[] bytes, int from, int to) {
+    public static int afterByteOrderMark(byte[] bytes, int from, int to) {
         boolean isMarked =
                 to - from >= 3
                         && (bytes[from] & 0xff) == 0xef

@@ -18,7 +18,7 @@ public final class KeyIndex {
     private static final int TIMESTAMP_AT = 3;
     private static final int SLOTS_FIRST = 16;
     private static final int SLOTS_MAX = Integer.MAX_VALUE / (TIMESTAMP_AT + 1) - 8;
-    private static final double FILLED_MAX = 0.8;
+    private static final double LOAD_FACTOR_MAX = 0.8;
 
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
 
@@ -58,11 +58,11 @@ public final class KeyIndex {
 
     /** Whether it must grow before another key is added. */
     public boolean isFull() {
-        return size >= slotCount * FILLED_MAX;
+        return size >= slotCount * LOAD_FACTOR_MAX;
     }
 
     public boolean hasRoomFor(int keys) {
-        return size + keys - 1L < slotCount * FILLED_MAX;
+        return size + keys - 1L < slotCount * LOAD_FACTOR_MAX;
     }
 
     /**
@@ -193,9 +193,9 @@ public final class KeyIndex {
         size--;
         for (int at = after(gap); slot(at + 2) != 0; at = after(at)) {
             int home = home(slot(at));
-            boolean isHomeBehindGap =
+            boolean isHomeAfterGap =
                     gap <= at ? gap < home && home <= at : gap < home || home <= at;
-            if (!isHomeBehindGap) {
+            if (!isHomeAfterGap) {
                 copy(slots, at, gap);
                 gap = at;
             }

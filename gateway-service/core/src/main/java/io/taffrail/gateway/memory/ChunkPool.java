@@ -37,7 +37,7 @@ final class ChunkPool {
         return new Chunk(arena, arena.allocate(CHUNK_BYTES));
     }
 
-    void giveBack(Chunk chunk) {
+    void release(Chunk chunk) {
         synchronized (free) {
             if (free.size() < keptMax) {
                 free.push(chunk);

@@ -2,9 +2,9 @@ package io.taffrail.gateway.memory;
 
 import static io.taffrail.gateway.memory.ChunkPool.CHUNK_BYTES;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.memory.ChunkPool.Chunk;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,7 +29,7 @@ public final class HeldBytes implements AutoCloseable {
     private final ChunkPool source;
     private final List<Chunk> chunks = new ArrayList<>(4);
     private byte[] first = {};
-    private @Nullable ReservedMemory taken;
+    private @Nullable ReservedMemory reservation;
     private long size;
 
     HeldBytes(MemoryBudget budget, ChunkPool source) {
@@ -40,23 +40,24 @@ public final class HeldBytes implements AutoCloseable {
     /**
      * Waits for memory for the given size. Call it once, before the content outgrows the heap part.
      * Bytes beyond the reservation are counted as they are appended.
+     *
      * @return why the memory is unavailable, or null
      */
-    public @Nullable Rejected reserve(long bytes) throws InterruptedException {
+    public @Nullable Rejection reserve(long bytes) throws InterruptedException {
         return switch (budget.take(CHUNK_BYTES * chunksBeyondFirst(bytes))) {
-            case Answer.Given<ReservedMemory> given -> {
+            case CallResult.Success<ReservedMemory> given -> {
                 release();
-                taken = given.value();
+                reservation = given.value();
                 yield null;
             }
-            case Answer.Refused<ReservedMemory> refused -> refused.rejected();
+            case CallResult.Failure<ReservedMemory> rejected -> rejected.rejected();
         };
     }
 
     /** Reserves without waiting, and returns whether it succeeded. */
-    public boolean reserveAtOnce(long bytes) {
-        taken = budget.takeAtOnce(CHUNK_BYTES * chunksBeyondFirst(bytes));
-        return taken != null;
+    public boolean tryReserve(long bytes) {
+        reservation = budget.tryTake(CHUNK_BYTES * chunksBeyondFirst(bytes));
+        return reservation != null;
     }
 
     /**
@@ -74,10 +75,10 @@ public final class HeldBytes implements AutoCloseable {
         if (needed > 2 && other.takenBytes() > other.bytesMax() / 2) {
             return false;
         }
-        if (taken == null) {
-            taken = other.takeAtOnce(CHUNK_BYTES * needed);
+        if (reservation == null) {
+            reservation = other.tryTake(CHUNK_BYTES * needed);
         }
-        return taken != null;
+        return reservation != null;
     }
 
     public long size() {
@@ -171,29 +172,29 @@ public final class HeldBytes implements AutoCloseable {
     }
 
     /** Truncates the content and keeps the memory. */
-    public void cut(long newSize) {
+    public void truncate(long newSize) {
         size = newSize;
     }
 
     /** Releases the unused part of the reservation, once all bytes are appended. */
     public void trim() {
-        if (taken != null) {
-            taken.adjust(CHUNK_BYTES * (long) chunks.size());
+        if (reservation != null) {
+            reservation.adjust(CHUNK_BYTES * (long) chunks.size());
         }
     }
 
     @Override
     public void close() {
-        chunks.forEach(source::giveBack);
+        chunks.forEach(source::release);
         chunks.clear();
         size = 0;
         release();
     }
 
     private void release() {
-        if (taken != null) {
-            taken.close();
-            taken = null;
+        if (reservation != null) {
+            reservation.close();
+            reservation = null;
         }
     }
 
@@ -210,10 +211,10 @@ public final class HeldBytes implements AutoCloseable {
     }
 
     private void count(long bytes) {
-        if (taken == null) {
-            taken = budget.takeAnyway(bytes);
-        } else if (taken.bytes() < bytes) {
-            taken.adjust(bytes);
+        if (reservation == null) {
+            reservation = budget.forceTake(bytes);
+        } else if (reservation.bytes() < bytes) {
+            reservation.adjust(bytes);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.memory;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.MemoryPool;
 import io.taffrail.kernel.memory.MemoryPool.Verdict;
@@ -27,7 +27,7 @@ public final class MemoryBudget implements PoolUsage {
     private final MemoryPool<CountDownLatch> small;
     private final MemoryPool<CountDownLatch> large;
     private final ReentrantLock lock = new ReentrantLock();
-    private long refusedCount;
+    private long rejectedCount;
 
     /**
      * @param bytesMax the total limit
@@ -43,33 +43,33 @@ public final class MemoryBudget implements PoolUsage {
     }
 
     /** Reserves memory for a new request, which is rejected if none becomes available in time. */
-    public Answer<ReservedMemory> take(long bytes) throws InterruptedException {
+    public CallResult<ReservedMemory> take(long bytes) throws InterruptedException {
         MemoryPool<CountDownLatch> pool = poolFor(bytes);
         var turn = new CountDownLatch(1);
         Verdict verdict;
         lock.lock();
         try {
-            verdict = pool.ask(turn, bytes);
-            refusedCount += verdict == Verdict.REFUSED ? 1 : 0;
+            verdict = pool.request(turn, bytes);
+            rejectedCount += verdict == Verdict.REJECTED ? 1 : 0;
         } finally {
             lock.unlock();
         }
         return switch (verdict) {
-            case TAKEN -> Answer.of(new ReservedMemory(this, pool, bytes));
+            case TAKEN -> CallResult.of(new ReservedMemory(this, pool, bytes));
             case WAITS ->
                     await(pool, turn, bytes)
-                            ? Answer.of(new ReservedMemory(this, pool, bytes))
-                            : refused(pool, "no memory became available within " + waitMs + " ms");
-            case REFUSED -> refused(pool, "too many requests are waiting for memory");
+                            ? CallResult.of(new ReservedMemory(this, pool, bytes))
+                            : rejected(pool, "no memory became available within " + waitMs + " ms");
+            case REJECTED -> rejected(pool, "too many requests are waiting for memory");
         };
     }
 
     /** Reserves memory for a new request without waiting. Returns null if there is none. */
-    public @Nullable ReservedMemory takeAtOnce(long bytes) {
+    public @Nullable ReservedMemory tryTake(long bytes) {
         MemoryPool<CountDownLatch> pool = poolFor(bytes);
         lock.lock();
         try {
-            return pool.takeAtOnce(bytes) ? new ReservedMemory(this, pool, bytes) : null;
+            return pool.tryTake(bytes) ? new ReservedMemory(this, pool, bytes) : null;
         } finally {
             lock.unlock();
         }
@@ -79,13 +79,13 @@ public final class MemoryBudget implements PoolUsage {
      * Reserves memory for the next step of a request in progress. The wait always ends, because no
      * step that holds memory waits for a client or for more memory.
      */
-    public ReservedMemory takeToGoOn(long bytes) throws InterruptedException {
+    public ReservedMemory takeInProgress(long bytes) throws InterruptedException {
         MemoryPool<CountDownLatch> pool = poolFor(bytes);
         var turn = new CountDownLatch(1);
         Verdict verdict;
         lock.lock();
         try {
-            verdict = pool.askToGoOn(turn, bytes);
+            verdict = pool.requestInProgress(turn, bytes);
         } finally {
             lock.unlock();
         }
@@ -93,8 +93,8 @@ public final class MemoryBudget implements PoolUsage {
             try {
                 turn.await();
             } catch (InterruptedException e) {
-                if (!leave(pool, turn)) {
-                    giveBack(pool, bytes);
+                if (!cancel(pool, turn)) {
+                    release(pool, bytes);
                 }
                 throw e;
             }
@@ -103,9 +103,9 @@ public final class MemoryBudget implements PoolUsage {
     }
 
     /** Counts memory that is already in use, so that later requests wait for it. */
-    ReservedMemory takeAnyway(long bytes) {
+    ReservedMemory forceTake(long bytes) {
         MemoryPool<CountDownLatch> pool = poolFor(bytes);
-        takeAnyway(pool, bytes);
+        forceTake(pool, bytes);
         return new ReservedMemory(this, pool, bytes);
     }
 
@@ -115,18 +115,18 @@ public final class MemoryBudget implements PoolUsage {
     private boolean await(MemoryPool<CountDownLatch> pool, CountDownLatch turn, long bytes)
             throws InterruptedException {
         try {
-            if (turn.await(waitMs, TimeUnit.MILLISECONDS) || !leave(pool, turn)) {
+            if (turn.await(waitMs, TimeUnit.MILLISECONDS) || !cancel(pool, turn)) {
                 return true;
             }
         } catch (InterruptedException e) {
-            if (!leave(pool, turn)) {
-                giveBack(pool, bytes);
+            if (!cancel(pool, turn)) {
+                release(pool, bytes);
             }
             throw e;
         }
         lock.lock();
         try {
-            refusedCount++;
+            rejectedCount++;
         } finally {
             lock.unlock();
         }
@@ -136,33 +136,33 @@ public final class MemoryBudget implements PoolUsage {
     /**
      * @return false if the memory was granted before the wait could be cancelled
      */
-    private boolean leave(MemoryPool<CountDownLatch> pool, CountDownLatch turn) {
+    private boolean cancel(MemoryPool<CountDownLatch> pool, CountDownLatch turn) {
         lock.lock();
         try {
             if (turn.getCount() == 0) {
                 return false;
             }
-            pool.leave(turn).forEach(CountDownLatch::countDown);
+            pool.cancel(turn).forEach(CountDownLatch::countDown);
             return true;
         } finally {
             lock.unlock();
         }
     }
 
-    void giveBack(MemoryPool<CountDownLatch> pool, long bytes) {
+    void release(MemoryPool<CountDownLatch> pool, long bytes) {
         lock.lock();
         try {
-            List<CountDownLatch> served = pool.giveBack(bytes);
+            List<CountDownLatch> served = pool.release(bytes);
             served.forEach(CountDownLatch::countDown);
         } finally {
             lock.unlock();
         }
     }
 
-    void takeAnyway(MemoryPool<CountDownLatch> pool, long bytes) {
+    void forceTake(MemoryPool<CountDownLatch> pool, long bytes) {
         lock.lock();
         try {
-            pool.takeAnyway(bytes);
+            pool.forceTake(bytes);
         } finally {
             lock.unlock();
         }
@@ -172,8 +172,8 @@ public final class MemoryBudget implements PoolUsage {
         return bytes <= smallBytesMax ? small : large;
     }
 
-    private Answer<ReservedMemory> refused(MemoryPool<CountDownLatch> pool, String why) {
-        return Answer.refused(
+    private CallResult<ReservedMemory> rejected(MemoryPool<CountDownLatch> pool, String why) {
+        return CallResult.failure(
                 ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "requests are using "
                         + of(pool, MemoryPool::takenBytes)
@@ -201,10 +201,10 @@ public final class MemoryBudget implements PoolUsage {
     }
 
     /** The number of requests rejected since startup. */
-    public long refusedCount() {
+    public long rejectedCount() {
         lock.lock();
         try {
-            return refusedCount;
+            return rejectedCount;
         } finally {
             lock.unlock();
         }

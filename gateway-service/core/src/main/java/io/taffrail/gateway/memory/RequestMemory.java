@@ -93,8 +93,8 @@ public final class RequestMemory {
     }
 
     /** The number of requests rejected since startup. */
-    public long refusedCount() {
-        return sum(MemoryBudget::refusedCount) + slow.refusedCount();
+    public long rejectedCount() {
+        return sum(MemoryBudget::rejectedCount) + slow.rejectedCount();
     }
 
     private long sum(ToLongFunction<MemoryBudget> number) {

@@ -23,7 +23,8 @@ public final class RequestMemoryMeters {
         Gauge.builder("taffrail.http.memory.waiting", memory, RequestMemory::waitingCount)
                 .description("HTTP requests waiting for memory")
                 .register(meters);
-        FunctionCounter.builder("taffrail.http.memory.refused", memory, RequestMemory::refusedCount)
+        FunctionCounter.builder(
+                        "taffrail.http.memory.refused", memory, RequestMemory::rejectedCount)
                 .description("HTTP requests rejected for lack of memory")
                 .register(meters);
     }

@@ -27,9 +27,9 @@ public final class ReservedMemory implements AutoCloseable {
     public void adjust(long neededBytes) {
         long more = neededBytes - bytes;
         if (more > 0) {
-            budget.takeAnyway(pool, more);
+            budget.forceTake(pool, more);
         } else if (more < 0) {
-            budget.giveBack(pool, -more);
+            budget.release(pool, -more);
         }
         bytes = neededBytes;
     }

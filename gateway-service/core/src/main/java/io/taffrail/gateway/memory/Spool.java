@@ -153,6 +153,7 @@ public final class Spool {
 
         /**
          * Writes until the queue is empty or the target accepts no more.
+         *
          * @param partBytes the heap memory that is held while the target blocks
          */
         public void writeTo(Target target, int partBytes) throws IOException {

@@ -5,10 +5,10 @@ import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.KnownSchemas.RelatedSchema;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.LastHeader;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
-import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.format.RecordCodec.Unions;
+import io.taffrail.schema.format.SchemaViolation;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ public final class DataDecoder {
     private final KnownSchemas schemas;
     private final String topic;
     private final boolean isKey;
-    private int prefixId = RecordId.NONE;
+    private int prefixId = SchemaIdPrefix.NONE;
     private @Nullable RelatedSchema ofPrefix;
 
     /** The registry's state at the last lookup, because a stream can outlive a schema. */
@@ -47,9 +47,10 @@ public final class DataDecoder {
 
     /**
      * Finds the schema of a key or value, for {@link #schema} and {@link #decode}.
+     *
      * @param record the record, whose headers may name the schema; null for data without headers
      * @param isDeclared whether the client states that the data has a schema, so that any
-     * registered one is accepted
+     *     registered one is accepted
      */
     public boolean find(ByteBuffer data, @Nullable BatchReader record, boolean isDeclared) {
         SchemaHeader named =
@@ -67,8 +68,8 @@ public final class DataDecoder {
     }
 
     private @Nullable KnownSchema byPrefix(ByteBuffer data, boolean isDeclared) {
-        int id = RecordId.of(data, data.position(), data.limit());
-        if (id == RecordId.NONE) {
+        int id = SchemaIdPrefix.of(data, data.position(), data.limit());
+        if (id == SchemaIdPrefix.NONE) {
             return null;
         }
         if (id != prefixId || (state != null && state != schemas.state())) {
@@ -98,7 +99,7 @@ public final class DataDecoder {
     }
 
     /** Decodes the data with the schema that was found last, to JSON on one line. */
-    public byte[] decode(ByteBuffer data, Unions unions) throws Misfit {
+    public byte[] decode(ByteBuffer data, Unions unions) throws SchemaViolation {
         ByteBuffer heap =
                 data.hasArray()
                         ? data
@@ -108,7 +109,7 @@ public final class DataDecoder {
         if (header == null) {
             return schema().schema()
                     .codec()
-                    .decode(heap.array(), from + RecordId.SIZE_BYTES, to, unions);
+                    .decode(heap.array(), from + SchemaIdPrefix.SIZE_BYTES, to, unions);
         }
         byte[] payload = header.payload(heap.array(), from, to);
         return schema().schema().codec().decode(payload, 0, payload.length, unions);
@@ -117,21 +118,21 @@ public final class DataDecoder {
     /** The bytes that follow the schema id, in the header or in the data, for the last lookup. */
     public ByteBuffer afterId(ByteBuffer data) {
         return header == null
-                ? data.duplicate().position(data.position() + RecordId.SIZE_BYTES)
+                ? data.duplicate().position(data.position() + SchemaIdPrefix.SIZE_BYTES)
                 : header.indexes();
     }
 
     /** A copy of the data of the last lookup, with the schema id as a prefix. */
     byte[] prefixed(ByteBuffer data) {
         ByteBuffer indexes = header == null ? ByteBuffer.allocate(0) : header.indexes().duplicate();
-        int start = header == null ? 0 : RecordId.SIZE_BYTES;
+        int start = header == null ? 0 : SchemaIdPrefix.SIZE_BYTES;
         byte[] copy =
                 ByteBuffer.allocate(start + indexes.remaining() + data.remaining())
                         .position(start)
                         .put(indexes)
                         .put(data.duplicate())
                         .array();
-        RecordId.put(copy, schemaId());
+        SchemaIdPrefix.put(copy, schemaId());
         return copy;
     }
 
@@ -142,7 +143,7 @@ public final class DataDecoder {
         }
         try {
             return ByteBuffer.wrap(decode(data, Unions.PLAIN));
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             return data;
         }
     }

@@ -2,18 +2,18 @@ package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
-import io.taffrail.schema.format.GivenData;
-import io.taffrail.schema.format.GivenData.Notation;
-import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.SchemaIdPrefix;
+import io.taffrail.schema.format.InputEncoder;
+import io.taffrail.schema.format.InputEncoder.Notation;
 import io.taffrail.schema.format.RecordCodec.Unions;
+import io.taffrail.schema.format.SchemaViolation;
 
 /** Encodes keys or values with one schema. Immutable. */
 public final class DataEncoder implements DataForm {
 
     private final KnownSchema schema;
-    private final GivenData given;
+    private final InputEncoder given;
     private final EncodedData encoded;
 
     /**
@@ -21,37 +21,37 @@ public final class DataEncoder implements DataForm {
      */
     public DataEncoder(KnownSchema schema, EncodedData encoded) {
         this.schema = schema;
-        this.given = new GivenData(schema.schema());
+        this.given = new InputEncoder(schema.schema());
         this.encoded = encoded;
     }
 
     /** Accepts already encoded data of any registered schema. */
     public DataEncoder(KnownSchemas schemas, KnownSchema schema) {
-        this(schema, new EncodedData(schemas, SchemaNeed.NONE, ""));
+        this(schema, new EncodedData(schemas, SchemaRequirement.NONE, ""));
     }
 
     @Override
-    public byte[] encode(byte[] data, Notation notation) throws Misfit {
+    public byte[] encode(byte[] data, Notation notation) throws SchemaViolation {
         int id = EncodedData.prefixId(data, notation);
-        if (id != RecordId.NONE) {
+        if (id != SchemaIdPrefix.NONE) {
             encoded.require(id, data);
             return data;
         }
         try {
-            return withId(given.encode(data, notation, RecordId.SIZE_BYTES));
-        } catch (Misfit e) {
+            return withId(given.encode(data, notation, SchemaIdPrefix.SIZE_BYTES));
+        } catch (SchemaViolation e) {
             JsonFault fault =
-                    notation != Notation.STRING && GivenData.beginsAsJson(data)
+                    notation != Notation.STRING && InputEncoder.beginsAsJson(data)
                             ? JsonFault.of(data, 0, data.length)
                             : null;
             throw fault == null
-                    ? misfit(schema.id(), e)
-                    : new Misfit("is not valid JSON at " + fault);
+                    ? violation(schema.id(), e)
+                    : new SchemaViolation("is not valid JSON at " + fault);
         }
     }
 
     @Override
-    public void require(SchemaHeader header, byte[] data) throws Misfit {
+    public void require(SchemaHeader header, byte[] data) throws SchemaViolation {
         encoded.require(header, data);
     }
 
@@ -61,14 +61,19 @@ public final class DataEncoder implements DataForm {
     }
 
     /** Encodes JSON as Confluent's routes define it, which for Avro is Avro's JSON encoding. */
-    public byte[] ofJson(byte[] json) throws Misfit {
+    public byte[] ofJson(byte[] json) throws SchemaViolation {
         try {
             return withId(
                     schema.schema()
                             .codec()
-                            .encode(json, 0, json.length, RecordId.SIZE_BYTES, Unions.TAGGED));
-        } catch (Misfit e) {
-            throw misfit(schema.id(), e);
+                            .encode(
+                                    json,
+                                    0,
+                                    json.length,
+                                    SchemaIdPrefix.SIZE_BYTES,
+                                    Unions.TAGGED));
+        } catch (SchemaViolation e) {
+            throw violation(schema.id(), e);
         }
     }
 
@@ -79,16 +84,17 @@ public final class DataEncoder implements DataForm {
     }
 
     private byte[] withId(byte[] record) {
-        RecordId.put(record, schema.id());
+        SchemaIdPrefix.put(record, schema.id());
         return record;
     }
 
-    static Misfit misfit(int schemaId, Misfit why) {
+    static SchemaViolation violation(int schemaId, SchemaViolation why) {
         // The codec's messages call any data "the record".
         String what = String.valueOf(why.getMessage()).replaceFirst("^the record is ", "it is ");
         if (why.isTooLarge()) {
-            return Misfit.tooLarge("cannot be converted with schema " + schemaId + ": " + what);
+            return SchemaViolation.tooLarge(
+                    "cannot be converted with schema " + schemaId + ": " + what);
         }
-        return new Misfit("does not match schema " + schemaId + ": " + what);
+        return new SchemaViolation("does not match schema " + schemaId + ": " + what);
     }
 }

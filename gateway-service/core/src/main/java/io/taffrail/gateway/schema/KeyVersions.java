@@ -1,12 +1,12 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.LastHeader;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
-import io.taffrail.schema.format.GivenData.Notation;
+import io.taffrail.schema.SchemaIdPrefix;
+import io.taffrail.schema.format.InputEncoder.Notation;
 import io.taffrail.schema.format.KeySchemas;
 import io.taffrail.schema.format.KeySchemas.Version;
 import java.nio.ByteBuffer;
@@ -28,20 +28,20 @@ public final class KeyVersions {
     private final String topic;
     private final List<Integer> ids;
     private final KeySchemas versions;
-    private final boolean areSeveral;
+    private final boolean hasSeveralEncodings;
 
     private KeyVersions(KnownSchemas schemas, String topic, List<KnownSchema> known) {
         this.schemas = schemas;
         this.topic = topic;
         this.ids = known.stream().map(KnownSchema::id).toList();
         this.versions = new KeySchemas(known.stream().map(KeyVersions::version).toList());
-        this.areSeveral =
+        this.hasSeveralEncodings =
                 ids.size() > 1
                         || ids.size() == 1
                                 && schemas.hasDeletedVersions(TopicSubjects.of(topic).key());
     }
 
-    public static Answer<KeyVersions> of(KnownSchemas schemas, String topic) {
+    public static CallResult<KeyVersions> of(KnownSchemas schemas, String topic) {
         return schemas.versions(TopicSubjects.of(topic).key())
                 .map(all ->
                         all.isEmpty()
@@ -55,12 +55,13 @@ public final class KeyVersions {
     }
 
     /** Whether the schema alone does not determine the bytes of a stored key. */
-    public boolean areSeveral() {
-        return areSeveral;
+    public boolean hasSeveralEncodings() {
+        return hasSeveralEncodings;
     }
 
     /**
      * The key as the latest version encodes it, or the stored key if that version cannot.
+     *
      * @param record the record, whose headers may name the key's schema
      */
     public ByteBuffer identity(ByteBuffer key, @Nullable BatchReader record) {
@@ -76,7 +77,8 @@ public final class KeyVersions {
 
     /** The identity of a key with a parsed header. Requires at least one version. */
     public ByteBuffer identityWith(@Nullable SchemaHeader header, ByteBuffer key) {
-        if (header == null && RecordId.of(key, key.position(), key.limit()) == ids.getLast()) {
+        if (header == null
+                && SchemaIdPrefix.of(key, key.position(), key.limit()) == ids.getLast()) {
             return key;
         }
         var decoder = DataDecoder.ofKeys(schemas, topic);

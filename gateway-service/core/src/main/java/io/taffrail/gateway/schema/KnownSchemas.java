@@ -1,6 +1,6 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.schema.Affinity;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
@@ -38,13 +38,13 @@ public interface KnownSchemas {
      * registry is loaded, because a record could otherwise be stored without the schema that its
      * consumers expect.
      */
-    Answer<Optional<KnownSchema>> latest(String subject);
+    CallResult<Optional<KnownSchema>> latest(String subject);
 
     /** Like {@code latest}, for a specific version. */
-    Answer<Optional<KnownSchema>> version(String subject, int version);
+    CallResult<Optional<KnownSchema>> version(String subject, int version);
 
     /** Like {@code latest}, for all versions that are not deleted, by version number. */
-    Answer<SortedMap<Integer, KnownSchema>> versions(String subject);
+    CallResult<SortedMap<Integer, KnownSchema>> versions(String subject);
 
     /** Whether the subject has soft-deleted versions, which stored records may still use. */
     default boolean hasDeletedVersions(String subject) {
@@ -55,7 +55,7 @@ public interface KnownSchemas {
      * Whether a subject has the schema with that id, including soft-deleted versions. Brokers make
      * the same check if a topic's settings require it.
      */
-    boolean isOf(String subject, int id);
+    boolean isRegisteredUnder(String subject, int id);
 
     /**
      * The schema with the id that a record carries, or null. Waits briefly for an unknown id,
@@ -79,5 +79,5 @@ public interface KnownSchemas {
     }
 
     /** Registers a schema under a subject, unless it is already registered. Blocks on the log. */
-    Answer<KnownSchema> register(String subject, SchemaType type, String text);
+    CallResult<KnownSchema> register(String subject, SchemaType type, String text);
 }

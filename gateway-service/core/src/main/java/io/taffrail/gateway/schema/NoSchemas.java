@@ -1,6 +1,6 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The empty set of schemas of a gateway without a registry. */
 final class NoSchemas implements KnownSchemas {
 
-    private static final Answer<Optional<KnownSchema>> NO_SCHEMA = Answer.of(Optional.empty());
+    private static final CallResult<Optional<KnownSchema>> NO_SCHEMA =
+            CallResult.of(Optional.empty());
 
     @Override
     public Object state() {
@@ -23,22 +24,22 @@ final class NoSchemas implements KnownSchemas {
     public void catchUp() {}
 
     @Override
-    public Answer<Optional<KnownSchema>> latest(String subject) {
+    public CallResult<Optional<KnownSchema>> latest(String subject) {
         return NO_SCHEMA;
     }
 
     @Override
-    public Answer<Optional<KnownSchema>> version(String subject, int version) {
+    public CallResult<Optional<KnownSchema>> version(String subject, int version) {
         return NO_SCHEMA;
     }
 
     @Override
-    public Answer<SortedMap<Integer, KnownSchema>> versions(String subject) {
-        return Answer.of(Collections.emptySortedMap());
+    public CallResult<SortedMap<Integer, KnownSchema>> versions(String subject) {
+        return CallResult.of(Collections.emptySortedMap());
     }
 
     @Override
-    public boolean isOf(String subject, int id) {
+    public boolean isRegisteredUnder(String subject, int id) {
         return false;
     }
 
@@ -58,8 +59,8 @@ final class NoSchemas implements KnownSchemas {
     }
 
     @Override
-    public Answer<KnownSchema> register(String subject, SchemaType type, String text) {
-        return Answer.refused(
+    public CallResult<KnownSchema> register(String subject, SchemaType type, String text) {
+        return CallResult.failure(
                 ErrorCode.INVALID_REQUEST, "this gateway has no schema registry to register it in");
     }
 }

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
-import io.taffrail.schema.format.GivenData.Notation;
-import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.SchemaIdPrefix;
+import io.taffrail.schema.format.InputEncoder.Notation;
+import io.taffrail.schema.format.SchemaViolation;
 
 /**
  * Accepts only already encoded keys or values, for a topic that requires registered schemas and has
@@ -12,10 +12,10 @@ import io.taffrail.schema.format.Misfit;
 public record OnlyEncoded(EncodedData encoded) implements DataForm {
 
     @Override
-    public byte[] encode(byte[] data, Notation notation) throws Misfit {
+    public byte[] encode(byte[] data, Notation notation) throws SchemaViolation {
         int id = EncodedData.prefixId(data, notation);
-        if (id == RecordId.NONE) {
-            throw new Misfit(
+        if (id == SchemaIdPrefix.NONE) {
+            throw new SchemaViolation(
                     "has no schema, but the topic's settings require one: register one under "
                             + encoded.subject());
         }
@@ -24,7 +24,7 @@ public record OnlyEncoded(EncodedData encoded) implements DataForm {
     }
 
     @Override
-    public void require(SchemaHeader header, byte[] data) throws Misfit {
+    public void require(SchemaHeader header, byte[] data) throws SchemaViolation {
         encoded.require(header, data);
     }
 

@@ -19,12 +19,12 @@ public final class RecordNames {
     public static @Nullable String of(ParsedSchema schema) {
         return switch (schema.type()) {
             case AVRO -> {
-                String name = member(schema.text(), "name");
-                String namespace = member(schema.text(), "namespace");
+                String name = field(schema.text(), "name");
+                String namespace = field(schema.text(), "namespace");
                 boolean isFull = name == null || namespace == null || name.contains(".");
                 yield isFull ? name : namespace + "." + name;
             }
-            case JSON -> member(schema.text(), "title");
+            case JSON -> field(schema.text(), "title");
             case PROTOBUF -> {
                 Matcher message = MESSAGE.matcher(schema.text());
                 Matcher within = PACKAGE.matcher(schema.text());
@@ -34,13 +34,13 @@ public final class RecordNames {
         };
     }
 
-    private static @Nullable String member(String json, String name) {
+    private static @Nullable String field(String json, String name) {
         byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
         if (JsonObject.isObject(bytes, 0, bytes.length)) {
-            var members = new JsonObject(bytes, 0, bytes.length);
-            while (members.next()) {
-                if (members.name().equals(name) && members.isString()) {
-                    return members.text();
+            var fields = new JsonObject(bytes, 0, bytes.length);
+            while (fields.next()) {
+                if (fields.name().equals(name) && fields.isString()) {
+                    return fields.text();
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,9 @@ public interface StoredKeys {
     /** The keys of one topic. */
     interface Rows {
         /** All encodings of the key, the one with the newest record first. May block. */
-        Answer<List<StoredKey>> find(byte[] key);
+        CallResult<List<StoredKey>> find(byte[] key);
     }
 
     /** Blocks until every record that was committed before the call is known. */
-    Answer<Rows> open(TopicImage topic);
+    CallResult<Rows> open(TopicImage topic);
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What comes as an event, and what is refused, in the words of the specification. */
+/** Valid and invalid events, according to the specification. */
 class ReceivedEventTest {
 
     private static final String EVENT =
@@ -52,7 +52,7 @@ class ReceivedEventTest {
     }
 
     @Test
-    void whatAHeaderCannotSayIsRefused() {
+    void anInvalidHeaderValueIsRejected() {
         assertBad(() -> binary(null, "subject", "%C0%A0"), "subject is not UTF-8");
         assertBad(() -> binary(null, "subject", "50%"), "subject has a %");
         assertBad(() -> binary(null, "subject", "a%0Ab"), "subject has the control character");
@@ -64,7 +64,7 @@ class ReceivedEventTest {
     }
 
     @Test
-    void aStructuredEventIsStoredByteByByte() throws Exception {
+    void aStructuredEventIsStoredByteForByte() throws Exception {
         String json = EVENT + " , \"data\": {\"a\": 1.0}}";
         ReceivedEvent event =
                 StructuredEvent.read(
@@ -88,7 +88,7 @@ class ReceivedEventTest {
                 "\"specversion\":\"1.0\",\"id\":\"\",\"source\":\"/s\",\"type\":\"t\" | id is empty",
                 "\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"a b\",\"type\":\"t\" | source a b is not a URI reference",
             })
-    void anEventLacksNothingThatIsRequired(String members, String message) {
+    void requiredAttributesMustBePresent(String members, String message) {
         assertBad(() -> structured("{" + members + "}"), message);
     }
 
@@ -108,7 +108,7 @@ class ReceivedEventTest {
                 "\"data\":1,\"data_base64\":\"MQ==\" | data_base64 and data are mutually exclusive",
                 "\"data_base64\":\"***\" | data_base64 is not a base64 string",
             })
-    void whatIsOptionalIsCheckedWhenItIsThere(String members, String message) {
+    void optionalAttributesAreValidatedIfPresent(String members, String message) {
         assertBad(() -> structured(EVENT + "," + members + "}"), message);
     }
 
@@ -122,7 +122,7 @@ class ReceivedEventTest {
     }
 
     @Test
-    void aBatchIsAnArrayOfEventsEachStoredAlone() throws Exception {
+    void aBatchIsAnArrayOfEventsThatAreStoredSeparately() throws Exception {
         String second = EVENT + ",\"data\":2}";
         List<ReceivedEvent> events = batch("[" + EVENT + "},\n " + second + "]");
         assertThat(events).hasSize(2);
@@ -136,7 +136,7 @@ class ReceivedEventTest {
     }
 
     @Test
-    void anAttributeGivesAKeyWhenItIsThere() throws Exception {
+    void anAttributeSuppliesTheKeyIfPresent() throws Exception {
         ReceivedEvent event = binary(null, "partitionkey", "customer-1");
         assertThat(event.keyFrom("partitionkey"))
                 .isEqualTo("customer-1".getBytes(StandardCharsets.UTF_8));

@@ -25,12 +25,12 @@ class ConditionParserTest {
                 "say \"hi\"",
                 "{\"a\":\"b=c\"}"
             })
-    void textWithoutANameAndAnOperatorIsLookedFor(String text) {
+    void inputWithoutANameAndAnOperatorIsSearchText(String text) {
         assertThat(parse(text)).isEqualTo(new HasText(text));
     }
 
     @Test
-    void quotesMakeATextOfACondition() {
+    void quotesTurnAConditionIntoSearchText() {
         assertThat(parse("\"total=5\"")).isEqualTo(new HasText("total=5"));
         assertThat(parse("key=\"a\""))
                 .isEqualTo(new Condition.Either(new KeyIs("\"a\""), new KeyIs("a")));
@@ -109,7 +109,7 @@ class ConditionParserTest {
                 "header.=v | header.NAME=v",
                 "/total> | /total>100"
             })
-    void whatWasMeantIsSaid(String text, String meant) {
+    void theErrorSuggestsTheIntendedCondition(String text, String meant) {
         assertThatThrownBy(() -> parse(text))
                 .hasMessageContaining("invalid search '" + text + "'")
                 .hasMessageContaining("use " + meant + ", or the text in quotes");
@@ -117,14 +117,14 @@ class ConditionParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"=x", "/path/<id>"})
-    void aTextThatCanOnlyBeOneIsToBeQuoted(String text) {
+    void theErrorSuggestsQuotesIfNoConditionFits(String text) {
         assertThatThrownBy(() -> parse(text))
                 .hasMessageContaining("use the text in quotes, \"" + text + "\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "\"\""})
-    void nothingCannotBeLookedFor(String text) {
+    void emptySearchTextIsRejected(String text) {
         assertThatThrownBy(() -> parse(text)).hasMessageContaining("specify what to search for");
     }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a text stops to be JSON, and what its author is told. */
+/** The position of invalid JSON, and the error message for it. */
 class JsonFaultTest {
 
     @ParameterizedTest
@@ -34,7 +34,7 @@ class JsonFaultTest {
                 "[1]]|1|4|there is no matching opening bracket",
                 "``|1|1|the input is empty",
             })
-    void aFaultHasAPlaceAndACause(String text, int line, int column, String cause) {
+    void anErrorHasAPositionAndACause(String text, int line, int column, String cause) {
         JsonFault fault = of(text);
         assertThat(fault).isNotNull();
         assertThat(fault.cause()).contains(cause);
@@ -43,7 +43,7 @@ class JsonFaultTest {
     }
 
     @Test
-    void linesAreCountedHoweverTheyEnd() {
+    void linesAreCountedWithAnyLineEnding() {
         for (String end : new String[] {"\n", "\r\n", "\r"}) {
             assertThat(of("{" + end + " \"a\":1," + end + "  b}"))
                     .hasToString(

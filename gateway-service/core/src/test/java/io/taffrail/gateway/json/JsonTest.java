@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What counts as JSON, how it is written, and base64 as clients send it. */
+/** JSON validation and writing, and lenient Base64 decoding. */
 class JsonTest {
 
     @ParameterizedTest
@@ -26,7 +26,7 @@ class JsonTest {
                 "{\"a\":{\"b\":[null]}}",
                 "\"é😀\""
             })
-    void thisIsJson(String text) {
+    void validJsonIsAccepted(String text) {
         assertThat(isJson(text.getBytes(StandardCharsets.UTF_8))).isTrue();
     }
 
@@ -57,12 +57,12 @@ class JsonTest {
                 "NaN",
                 "]"
             })
-    void thisIsNot(String text) {
+    void invalidJsonIsRejected(String text) {
         assertThat(isJson(text.getBytes(StandardCharsets.UTF_8))).isFalse();
     }
 
     @Test
-    void aStringOfBadUtf8IsNoJson() {
+    void aStringWithInvalidUtf8IsNotJson() {
         int[][] bad = {{0xc3}, {0xff}, {0xc0, 0x80}, {0xed, 0xa0, 0x80}, {0xf4, 0x90, 0x80, 0x80}};
         for (int[] sequence : bad) {
             byte[] text = new byte[sequence.length + 2];
@@ -76,7 +76,7 @@ class JsonTest {
     }
 
     @Test
-    void nestingHasABound() {
+    void nestingIsLimited() {
         int depth = JsonScanner.DEPTH_MAX;
         assertThat(isJson(nested(depth))).isTrue();
         assertThat(isJson(nested(depth + 1))).isFalse();
@@ -110,7 +110,7 @@ class JsonTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "%%%%", "aGk=aGk=", "a b c"})
-    void whatIsNoBase64IsNull(String text) {
+    void invalidBase64IsNull(String text) {
         assertThat(LenientBase64.decode(text)).isNull();
     }
 

@@ -34,9 +34,9 @@ class KeyIndexTest {
 
     private static final int STEPS = 200_000;
 
-    /** Keys of few hashes lie side by side, where a gap that is closed wrongly would show. */
+    /** Keys with few distinct hashes occupy adjacent slots, which exposes errors in removal. */
     @Test
-    void itAnswersAsAMapDoes() {
+    void itBehavesLikeAMap() {
         long seed = Long.getLong("seed", new Random().nextLong());
         var random = new Random(seed);
         var index = new KeyIndex(new IndexSpace(2_000, IndexFiles.in(directory, 1 << 30), 1 << 30));
@@ -69,7 +69,7 @@ class KeyIndexTest {
     }
 
     @Test
-    void aKeyHasTheSameHashWhereverItLies() {
+    void aKeysHashDoesNotDependOnItsBufferPosition() {
         byte[] bytes = "xxapplexx".getBytes();
         var apart = ByteBuffer.wrap("apple".getBytes());
         assertThat(KeyHash.of(ByteBuffer.wrap(bytes, 2, 5))).isEqualTo(KeyHash.of(apart));

@@ -20,7 +20,7 @@ class Murmur2Test {
     }
 
     @Test
-    void aKeyLandsWhereNativeProducersPutIt() {
+    void aKeyGoesToTheSamePartitionAsWithNativeProducers() {
         byte[] key = "customer-1".getBytes(StandardCharsets.UTF_8);
         assertThat(Murmur2.partition(key, 6)).isEqualTo(Utils.toPositive(Utils.murmur2(key)) % 6);
     }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Bytes that lie in pieces, and what the budget knows of them. */
+/** Chunked byte buffers, and their accounting in the budget. */
 class HeldBytesTest {
 
     private static final int LENGTH = 1_000_000;
@@ -16,7 +16,7 @@ class HeldBytesTest {
     private final MemoryBudget budget = new MemoryBudget(10 << 20, 1024, 1, 0);
 
     @Test
-    void theyComeBackAsTheyWere() throws IOException {
+    void bytesAreReadBackUnchanged() throws IOException {
         byte[] bytes = new byte[LENGTH];
         new Random(1).nextBytes(bytes);
         try (var held = new HeldBytes(budget, new ChunkPool(0))) {
@@ -35,7 +35,7 @@ class HeldBytesTest {
     }
 
     @Test
-    void theyAreCountedUntilTheyAreClosed() throws InterruptedException {
+    void bytesAreCountedUntilTheBufferIsClosed() throws InterruptedException {
         try (var held = new HeldBytes(budget, new ChunkPool(0))) {
             held.append(new byte[HeldBytes.FIRST_BYTES], 0, HeldBytes.FIRST_BYTES);
             assertThat(budget.takenBytes()).isZero();

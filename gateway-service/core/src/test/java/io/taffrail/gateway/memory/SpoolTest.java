@@ -68,7 +68,7 @@ class SpoolTest {
     }
 
     @Test
-    void theClientThatHasNotReadForTheLongestTimeMakesRoom() throws IOException {
+    void theClientThatHasStalledLongestIsEvicted() throws IOException {
         var spool = new Spool(IndexSpace.onHeap(MB));
         var slow = new Client(spool);
         var stalled = new Client(spool);

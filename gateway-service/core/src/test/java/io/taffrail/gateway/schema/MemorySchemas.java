@@ -1,8 +1,8 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.schema.Affinity;
 import io.taffrail.schema.RecordName;
 import io.taffrail.schema.SchemaContent;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A registry without a log: what is registered is known at once. */
+/** A registry without a log, in which registrations are visible immediately. */
 public final class MemorySchemas implements KnownSchemas {
 
     private final Map<String, TreeMap<Integer, KnownSchema>> subjects = new HashMap<>();
@@ -30,21 +30,21 @@ public final class MemorySchemas implements KnownSchemas {
     private boolean isLoading;
     private Runnable elsewhere = () -> {};
 
-    /** Whether it is not known yet what is registered. */
+    /** Sets whether the registry is still loading. */
     public synchronized void loading(boolean isNow) {
         isLoading = isNow;
     }
 
-    /** Registers an Avro schema, and gives its id. */
+    /** Registers an Avro schema and returns its id. */
     public int add(String subject, String avro) {
         return switch (register(subject, SchemaType.AVRO, avro)) {
-            case Answer.Given<KnownSchema>(KnownSchema schema) -> schema.id();
-            case Answer.Refused<KnownSchema>(Rejected why) ->
+            case CallResult.Success<KnownSchema>(KnownSchema schema) -> schema.id();
+            case CallResult.Failure<KnownSchema>(Rejection why) ->
                     throw new IllegalArgumentException(why.message());
         };
     }
 
-    /** What another gateway does, of which this one learns only when it asks. */
+    /** Simulates changes at another gateway, which become visible only when this one catches up. */
     public synchronized void elsewhere(Runnable changes) {
         elsewhere = changes;
     }
@@ -62,25 +62,26 @@ public final class MemorySchemas implements KnownSchemas {
     }
 
     @Override
-    public synchronized Answer<Optional<KnownSchema>> latest(String subject) {
+    public synchronized CallResult<Optional<KnownSchema>> latest(String subject) {
         return versions(subject)
                 .map(all -> all.isEmpty() ? Optional.empty() : Optional.of(all.get(all.lastKey())));
     }
 
     @Override
-    public synchronized Answer<Optional<KnownSchema>> version(String subject, int version) {
+    public synchronized CallResult<Optional<KnownSchema>> version(String subject, int version) {
         return versions(subject).map(all -> Optional.ofNullable(all.get(version)));
     }
 
     @Override
-    public synchronized Answer<SortedMap<Integer, KnownSchema>> versions(String subject) {
+    public synchronized CallResult<SortedMap<Integer, KnownSchema>> versions(String subject) {
         return isLoading
-                ? Answer.refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "schemas are being read")
-                : Answer.of(new TreeMap<>(subjects.getOrDefault(subject, new TreeMap<>())));
+                ? CallResult.failure(
+                        ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "schemas are being read")
+                : CallResult.of(new TreeMap<>(subjects.getOrDefault(subject, new TreeMap<>())));
     }
 
     @Override
-    public synchronized boolean isOf(String subject, int id) {
+    public synchronized boolean isRegisteredUnder(String subject, int id) {
         return subjects.getOrDefault(subject, new TreeMap<>()).values().stream()
                 .anyMatch(schema -> schema.id() == id);
     }
@@ -116,7 +117,7 @@ public final class MemorySchemas implements KnownSchemas {
         return new RelatedSchema(
                 known,
                 subjects.keySet().stream()
-                        .filter(subject -> isOf(subject, id))
+                        .filter(subject -> isRegisteredUnder(subject, id))
                         .map(subject ->
                                 Affinity.of(
                                         subject,
@@ -130,12 +131,13 @@ public final class MemorySchemas implements KnownSchemas {
     }
 
     @Override
-    public synchronized Answer<KnownSchema> register(String subject, SchemaType type, String text) {
+    public synchronized CallResult<KnownSchema> register(
+            String subject, SchemaType type, String text) {
         ParsedSchema parsed;
         try {
             parsed = SchemaParser.parse(SchemaSource.of(type, text));
         } catch (InvalidSchema e) {
-            return Answer.refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+            return CallResult.failure(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }
         KnownSchema schema =
                 byText.computeIfAbsent(
@@ -146,6 +148,6 @@ public final class MemorySchemas implements KnownSchemas {
         if (!versions.containsValue(schema)) {
             versions.put(versions.isEmpty() ? 1 : versions.lastKey() + 1, schema);
         }
-        return Answer.of(schema);
+        return CallResult.of(schema);
     }
 }

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A problem, as published in docs/guides/alerts.md.
+ *
  * @param id stable for as long as the problem lasts
  * @param type such as broker_down
  * @param severity warning or critical

@@ -2,17 +2,17 @@ package io.taffrail.gateway.alerts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
@@ -88,7 +88,7 @@ public final class AlertPublisher {
      *
      * @return why alerts cannot be published now, or null
      */
-    public @Nullable Rejected check() {
+    public @Nullable Rejection check() {
         MetadataImage image = cluster.metadata().image();
         TopicImage topic = image.topic(partition.topic());
         boolean isPublisher =
@@ -107,7 +107,7 @@ public final class AlertPublisher {
         AlertStates known = states;
         if (known == null) {
             known = new AlertStates(delayMs);
-            Rejected error = replayInto(known);
+            Rejection error = replayInto(known);
             if (error != null) {
                 return error;
             }
@@ -120,14 +120,14 @@ public final class AlertPublisher {
         return send();
     }
 
-    private @Nullable Rejected replayInto(AlertStates target) {
+    private @Nullable Rejection replayInto(AlertStates target) {
         return switch (cluster.reader().offset(partition, PartitionReader.EARLIEST).join()) {
-            case Answer.Given<Long>(var start) -> replayFrom(start, target);
-            case Answer.Refused<Long>(var error) -> error;
+            case CallResult.Success<Long>(var start) -> replayFrom(start, target);
+            case CallResult.Failure<Long>(var error) -> error;
         };
     }
 
-    private @Nullable Rejected replayFrom(long start, AlertStates target) {
+    private @Nullable Rejection replayFrom(long start, AlertStates target) {
         var cursor = new ReadCursor(cluster.reader(), partition, start);
         Read read = cursor.next(BYTES_MAX);
         for (; read instanceof Read.Records records; read = cursor.next(BYTES_MAX)) {
@@ -150,15 +150,16 @@ public final class AlertPublisher {
         return read instanceof Read.Failure failure ? failure.why() : null;
     }
 
-    private @Nullable Rejected send() {
+    private @Nullable Rejection send() {
         for (AlertEvent event = unsent.peek(); event != null; event = unsent.peek()) {
             var batch = new BatchWriter(Compression.NONE, BYTES_MAX);
             batch.append(
                     clock.nowMs(), event.alert().id().getBytes(UTF_8), event.toJson(), List.of());
-            Rejected error =
+            Rejection error =
                     errorOf(
                             cluster.writer()
-                                    .produce(partition, batch.build(), Acks.ALL, TIMEOUT_MS));
+                                    .produce(
+                                            partition, batch.build(), ProduceAcks.ALL, TIMEOUT_MS));
             if (error != null) {
                 return error;
             }
@@ -167,7 +168,7 @@ public final class AlertPublisher {
         return null;
     }
 
-    private static <T> @Nullable Rejected errorOf(CompletableFuture<Answer<T>> response) {
-        return response.join() instanceof Answer.Refused<T>(var error) ? error : null;
+    private static <T> @Nullable Rejection errorOf(CompletableFuture<CallResult<T>> response) {
+        return response.join() instanceof CallResult.Failure<T>(var error) ? error : null;
     }
 }

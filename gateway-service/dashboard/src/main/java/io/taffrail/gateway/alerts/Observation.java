@@ -6,8 +6,9 @@ import java.util.stream.Stream;
 
 /**
  * The problems at one point in time.
+ *
  * @param isMeasured false for a problem whose absence is inconclusive, because it could not be
- * checked or another problem hides it
+ *     checked or another problem hides it
  */
 public record Observation(List<Alert> present, Predicate<Alert> isMeasured) {
 

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.canary;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,19 +21,19 @@ public final class Canary {
     /** Records are one second apart, and each may take another second. */
     static final long LATE_NS = 2_000_000_000L;
 
-    private static final long GIVEN_UP_NS = 10_000_000_000L;
+    private static final long ATTEMPT_TIMEOUT_NS = 10_000_000_000L;
 
     private final CanaryRecords records;
     private final Clock clock;
     private final CanaryObserver observer;
 
     // Guarded by this, because ticks and responses arrive on different threads.
-    private boolean hasComplained;
-    private boolean isUnderWay;
+    private boolean hasWarned;
+    private boolean isInFlight;
     private long attempt;
     private long attemptBeganNs;
-    private boolean hasEverCome;
-    private long lastCameNs;
+    private boolean hasEverArrived;
+    private long lastArrivalNs;
     private long countedUpToNs;
 
     public Canary(CanaryRecords records, Clock clock, CanaryObserver observer) {
@@ -46,51 +46,52 @@ public final class Canary {
     public void tick() {
         long nowNs = clock.nanoTime();
         countLost(nowNs);
-        Rejected obstacle = records.obstacle();
+        Rejection obstacle = records.unavailability();
         if (obstacle == null) {
             send(nowNs);
         } else if (obstacle.reason() != ErrorCode.LEADER_NOT_AVAILABLE) {
-            complain(obstacle.message());
+            warnOnce(obstacle.message());
         }
     }
 
     private synchronized void countLost(long nowNs) {
-        if (hasEverCome && nowNs - lastCameNs > LATE_NS) {
-            observer.onLost(nowNs - Math.max(lastCameNs, countedUpToNs));
+        if (hasEverArrived && nowNs - lastArrivalNs > LATE_NS) {
+            observer.onUnavailable(nowNs - Math.max(lastArrivalNs, countedUpToNs));
             countedUpToNs = nowNs;
         }
     }
 
-    private synchronized void complain(String message) {
-        if (!hasComplained) {
-            hasComplained = true;
+    private synchronized void warnOnce(String message) {
+        if (!hasWarned) {
+            hasWarned = true;
             LOG.warn(message);
         }
     }
 
     private void send(long nowNs) {
-        long mine;
+        long currentAttempt;
         synchronized (this) {
-            if (isUnderWay && nowNs - attemptBeganNs < GIVEN_UP_NS) {
+            if (isInFlight && nowNs - attemptBeganNs < ATTEMPT_TIMEOUT_NS) {
                 return;
             }
-            isUnderWay = true;
+            isInFlight = true;
             attemptBeganNs = nowNs;
-            mine = ++attempt;
+            currentAttempt = ++attempt;
         }
-        records.pass(mine).thenAccept(hasCome -> end(mine, nowNs, hasCome));
+        records.roundTrip(currentAttempt)
+                .thenAccept(hasArrived -> end(currentAttempt, nowNs, hasArrived));
     }
 
-    private synchronized void end(long which, long beganNs, boolean hasCome) {
+    private synchronized void end(long which, long beganNs, boolean hasArrived) {
         if (which == attempt) {
-            isUnderWay = false;
+            isInFlight = false;
         }
-        if (hasCome) {
+        if (hasArrived) {
             long nowNs = clock.nanoTime();
             countLost(nowNs);
-            hasEverCome = true;
-            lastCameNs = nowNs;
-            observer.onCame(nowNs - beganNs);
+            hasEverArrived = true;
+            lastArrivalNs = nowNs;
+            observer.onArrived(nowNs - beganNs);
         }
     }
 }

@@ -4,8 +4,8 @@ package io.taffrail.gateway.canary;
 public interface CanaryObserver {
 
     /** A record was read back after this time. */
-    void onCame(long tookNs);
+    void onArrived(long tookNs);
 
     /** No record arrived for this additional time. */
-    void onLost(long ns);
+    void onUnavailable(long ns);
 }

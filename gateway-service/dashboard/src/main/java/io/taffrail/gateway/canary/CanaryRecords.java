@@ -1,18 +1,18 @@
 package io.taffrail.gateway.canary;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -43,7 +43,7 @@ public final class CanaryRecords {
     private final PartitionWriter writer;
     private final PartitionReader reader;
     private final Clock clock;
-    private final AtomicBoolean isAsking = new AtomicBoolean();
+    private final AtomicBoolean isCreatingTopic = new AtomicBoolean();
 
     public CanaryRecords(
             ClusterMetadata metadata,
@@ -62,31 +62,31 @@ public final class CanaryRecords {
      * Why no record can be written yet, or null. Creates a missing topic, and returns
      * LEADER_NOT_AVAILABLE until it exists. Any other reason requires operator action.
      */
-    @Nullable Rejected obstacle() {
+    @Nullable Rejection unavailability() {
         MetadataImage image = metadata.image();
         TopicImage topic = image.topic(CanaryTopic.NAME);
         if (topic != null) {
-            return topic.internal() ? null : notOurs();
+            return topic.internal() ? null : userTopicError();
         }
         if (image.brokers().isEmpty()) {
-            return new Rejected(ErrorCode.LEADER_NOT_AVAILABLE, "no broker is registered yet");
+            return new Rejection(ErrorCode.LEADER_NOT_AVAILABLE, "no broker is registered yet");
         }
         if (image.featureLevel(RulesLevels.FEATURE) < CanaryTopic.INTERNAL_FROM_LEVEL) {
-            return tooEarly();
+            return levelTooLowError();
         }
         create();
-        return new Rejected(
+        return new Rejection(
                 ErrorCode.LEADER_NOT_AVAILABLE, "topic " + CanaryTopic.NAME + " is being created");
     }
 
-    private static Rejected notOurs() {
-        return new Rejected(
+    private static Rejection userTopicError() {
+        return new Rejection(
                 ErrorCode.TOPIC_ALREADY_EXISTS,
                 "topic " + CanaryTopic.NAME + " is a user topic: the canary does not write to it");
     }
 
-    private static Rejected tooEarly() {
-        return new Rejected(
+    private static Rejection levelTooLowError() {
+        return new Rejection(
                 ErrorCode.UNSUPPORTED_VERSION,
                 "topic "
                         + CanaryTopic.NAME
@@ -98,20 +98,20 @@ public final class CanaryRecords {
     }
 
     private void create() {
-        if (isAsking.compareAndSet(false, true)) {
+        if (isCreatingTopic.compareAndSet(false, true)) {
             var topic = new NewTopic(CanaryTopic.NAME, 1, (short) -1, Map.of(), SETTINGS);
-            admin.createTopic(topic, false).whenComplete((_, _) -> isAsking.set(false));
+            admin.createTopic(topic, false).whenComplete((_, _) -> isCreatingTopic.set(false));
         }
     }
 
     /** Writes a record with acks=all and reads it back; false when that fails. */
-    CompletableFuture<Boolean> pass(long number) {
-        return writer.produce(PARTITION, batch(number), Acks.ALL, TIMEOUT_MS)
+    CompletableFuture<Boolean> roundTrip(long number) {
+        return writer.produce(PARTITION, batch(number), ProduceAcks.ALL, TIMEOUT_MS)
                 .thenCompose(this::read)
                 .exceptionally(_ -> false);
     }
 
-    private CompletableFuture<Boolean> read(Answer<Produced> written) {
+    private CompletableFuture<Boolean> read(CallResult<Produced> written) {
         return written.fold(
                 at ->
                         new ReadCursor(reader, PARTITION, at.baseOffset())

@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * The result of a failover test, in milliseconds, as measured by the gateway that ran it.
+ *
  * @param fromBroker the previous leader
  * @param toBroker the new leader
  * @param electedMs the time from the request until this gateway saw the new leader
@@ -11,7 +12,7 @@ import java.util.List;
  * @param usualGapMs the longest time before the request without a record, under the same load
  * @param came the number of records that were acknowledged and read back
  * @param failed the number of records that were rejected or timed out; a producer would have
- * retried them
+ *     retried them
  * @param arrivalsMs when each record was read back, relative to the request; negative before it
  */
 public record DrillReport(

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.canary;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.ClusterOperations.Move;
 import io.taffrail.gateway.link.ClusterOperations.Outcome;
 import io.taffrail.kernel.config.BrokerConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -40,24 +40,24 @@ public final class LeaderDrill {
     private final ClusterMetadata metadata;
     private final Clock clock;
     private final long steadyNs;
-    private final int giveUpMs;
-    private final Semaphore place = new Semaphore(1);
+    private final int recordTimeoutMs;
+    private final Semaphore permit = new Semaphore(1);
 
     /**
      * @param steadyMs for how long records are sent before and after the move
-     * @param giveUpMs the timeout of a record, after which the next one is sent
+     * @param recordTimeoutMs the timeout of a record, after which the next one is sent
      */
     public LeaderDrill(
             CanaryRecords records,
             ClusterMetadata metadata,
             Clock clock,
             int steadyMs,
-            int giveUpMs) {
+            int recordTimeoutMs) {
         this.records = records;
         this.metadata = metadata;
         this.clock = clock;
         this.steadyNs = TimeUnit.MILLISECONDS.toNanos(steadyMs);
-        this.giveUpMs = giveUpMs;
+        this.recordTimeoutMs = recordTimeoutMs;
     }
 
     /**
@@ -65,9 +65,10 @@ public final class LeaderDrill {
      * lead, REASSIGNMENT_IN_PROGRESS during a reassignment, LEADER_NOT_AVAILABLE if no record
      * arrived before the move, REQUEST_TIMED_OUT if the new leader did not appear or no record
      * arrived through it, or any error of a leader election.
+     *
      * @param operations authorized as the user who moves the leader
      */
-    public Answer<DrillReport> run(ClusterOperations operations) throws InterruptedException {
+    public CallResult<DrillReport> run(ClusterOperations operations) throws InterruptedException {
         return run(operations, (_, _) -> {});
     }
 
@@ -75,45 +76,45 @@ public final class LeaderDrill {
      * @param confirmation receives the current and the next leader before anything moves, and may
      *     throw to stop the test
      */
-    public Answer<DrillReport> run(
+    public CallResult<DrillReport> run(
             ClusterOperations operations, BiConsumer<Integer, Integer> confirmation)
             throws InterruptedException {
-        if (!place.tryAcquire()) {
-            return Answer.refused(
+        if (!permit.tryAcquire()) {
+            return CallResult.failure(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "another failover test is running: retry in 2 s");
         }
         try {
-            Rejected obstacle = awaitTopic();
+            Rejection obstacle = awaitTopic();
             if (obstacle != null) {
-                return Answer.refused(obstacle);
+                return CallResult.failure(obstacle);
             }
             PartitionImage partition = partition();
             if (partition.isReassigning()) {
-                return Answer.refused(
+                return CallResult.failure(
                         ErrorCode.REASSIGNMENT_IN_PROGRESS,
                         CanaryRecords.PARTITION
                                 + " is being reassigned: wait for the reassignment, or cancel it");
             }
             List<Integer> order = withNextLeaderFirst(partition);
             if (order.isEmpty()) {
-                return Answer.refused(noOtherLeader(partition));
+                return CallResult.failure(noOtherLeader(partition));
             }
             confirmation.accept(partition.leader(), order.getFirst());
             return measure(partition, order, operations);
         } finally {
-            place.release();
+            permit.release();
         }
     }
 
-    private @Nullable Rejected awaitTopic() throws InterruptedException {
+    private @Nullable Rejection awaitTopic() throws InterruptedException {
         long untilNs = clock.nanoTime() + TOPIC_NS_MAX;
-        Rejected obstacle = records.obstacle();
+        Rejection obstacle = records.unavailability();
         while (obstacle != null
                 && obstacle.reason() == ErrorCode.LEADER_NOT_AVAILABLE
                 && clock.nanoTime() - untilNs < 0) {
             pause(TOPIC_CHECK_NS);
-            obstacle = records.obstacle();
+            obstacle = records.unavailability();
         }
         return obstacle;
     }
@@ -158,8 +159,8 @@ public final class LeaderDrill {
                 && !BrokerConfigs.isDraining(image, id);
     }
 
-    private static Rejected noOtherLeader(PartitionImage partition) {
-        return new Rejected(
+    private static Rejection noOtherLeader(PartitionImage partition) {
+        return new Rejection(
                 ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                 "%s has replicas %s, in-sync replicas %s and leader %d: the test needs another in-sync replica on a broker that is up and not drained"
                         .formatted(
@@ -169,7 +170,7 @@ public final class LeaderDrill {
                                 partition.leader()));
     }
 
-    private Answer<DrillReport> measure(
+    private CallResult<DrillReport> measure(
             PartitionImage before, List<Integer> order, ClusterOperations operations)
             throws InterruptedException {
         int to = order.getFirst();
@@ -179,36 +180,36 @@ public final class LeaderDrill {
         while (clock.nanoTime() - beganNs < steadyNs) {
             sendOne(++sent, arrivals);
         }
-        long askedNs = clock.nanoTime();
+        long requestedNs = clock.nanoTime();
         // A gap is measured between two records, so one must have arrived before the move.
         if (arrivals.count() == 0) {
-            return Answer.refused(noRecordArrived(before, sent, askedNs - beganNs));
+            return CallResult.failure(noRecordArrived(before, sent, requestedNs - beganNs));
         }
-        CompletableFuture<Long> shown = awaitShown(before, to);
-        CompletableFuture<@Nullable Rejected> refusal = move(order, operations);
-        while (!isOver(arrivals, shown.getNow(null))) {
-            if (refusal.isDone() && refusal.join() != null) {
-                return Answer.refused(refusal.join());
+        CompletableFuture<Long> elected = awaitNewLeader(before, to);
+        CompletableFuture<@Nullable Rejection> rejection = move(order, operations);
+        while (!isOver(arrivals, elected.getNow(null))) {
+            if (rejection.isDone() && rejection.join() != null) {
+                return CallResult.failure(rejection.join());
             }
-            if (clock.nanoTime() - askedNs > ALL_NS_MAX) {
-                return Answer.refused(timedOut(before.leader(), to, shown.isDone()));
+            if (clock.nanoTime() - requestedNs > ALL_NS_MAX) {
+                return CallResult.failure(timedOut(before.leader(), to, elected.isDone()));
             }
             sendOne(++sent, arrivals);
         }
-        return Answer.of(
+        return CallResult.of(
                 new DrillReport(
                         before.leader(),
                         to,
-                        Arrivals.toMs(shown.join() - askedNs),
-                        Arrivals.toMs(arrivals.longestAfterNs(askedNs)),
-                        Arrivals.toMs(arrivals.longestBeforeNs(askedNs)),
+                        Arrivals.toMs(elected.join() - requestedNs),
+                        Arrivals.toMs(arrivals.longestAfterNs(requestedNs)),
+                        Arrivals.toMs(arrivals.longestBeforeNs(requestedNs)),
                         arrivals.count(),
                         sent - arrivals.count(),
-                        arrivals.fromMs(askedNs)));
+                        arrivals.fromMs(requestedNs)));
     }
 
-    private static Rejected noRecordArrived(PartitionImage partition, int sent, long tookNs) {
-        return new Rejected(
+    private static Rejection noRecordArrived(PartitionImage partition, int sent, long tookNs) {
+        return new Rejection(
                 ErrorCode.LEADER_NOT_AVAILABLE,
                 ("none of %d records arrived through %s in %d ms (leader %d, in-sync replicas %s): the leader"
                                 + " was not moved; check the brokers %s, then retry")
@@ -221,24 +222,24 @@ public final class LeaderDrill {
                                 partition.replicas()));
     }
 
-    private boolean isOver(Arrivals arrivals, @Nullable Long shownNs) {
-        return shownNs != null
-                && clock.nanoTime() - shownNs > steadyNs
-                && arrivals.hasAnySince(shownNs);
+    private boolean isOver(Arrivals arrivals, @Nullable Long electedNs) {
+        return electedNs != null
+                && clock.nanoTime() - electedNs > steadyNs
+                && arrivals.hasAnySince(electedNs);
     }
 
     /** Completes with the time at which this gateway saw the new leader. */
-    private CompletableFuture<Long> awaitShown(PartitionImage before, int to) {
-        var shown = new CompletableFuture<Long>();
+    private CompletableFuture<Long> awaitNewLeader(PartitionImage before, int to) {
+        var elected = new CompletableFuture<Long>();
         metadata.await(
                         image -> leads(image.partition(CanaryTopic.NAME, 0), before, to),
                         TimeUnit.NANOSECONDS.toMillis(ALL_NS_MAX))
-                .thenAccept(isShown -> {
-                    if (isShown) {
-                        shown.complete(clock.nanoTime());
+                .thenAccept(isElected -> {
+                    if (isElected) {
+                        elected.complete(clock.nanoTime());
                     }
                 });
-        return shown;
+        return elected;
     }
 
     private static boolean leads(@Nullable PartitionImage now, PartitionImage before, int to) {
@@ -246,39 +247,39 @@ public final class LeaderDrill {
     }
 
     /** Makes the first replica the preferred leader, then elects it. */
-    private static CompletableFuture<@Nullable Rejected> move(
+    private static CompletableFuture<@Nullable Rejection> move(
             List<Integer> order, ClusterOperations operations) {
         return operations
                 .reassign(List.of(new Move(CanaryRecords.PARTITION, order)), false)
                 .thenCompose(ordered -> {
-                    Rejected refused = refusal(ordered);
-                    return refused != null
-                            ? CompletableFuture.completedFuture(refused)
+                    Rejection rejected = rejection(ordered);
+                    return rejected != null
+                            ? CompletableFuture.completedFuture(rejected)
                             : operations
                                     .electLeaders(false, List.of(CanaryRecords.PARTITION))
-                                    .thenApply(LeaderDrill::refusal);
+                                    .thenApply(LeaderDrill::rejection);
                 });
     }
 
-    private static @Nullable Rejected refusal(Answer<List<Outcome>> answer) {
-        return switch (answer) {
-            case Answer.Refused<List<Outcome>> refused -> refused.rejected();
-            case Answer.Given<List<Outcome>> given ->
+    private static @Nullable Rejection rejection(CallResult<List<Outcome>> response) {
+        return switch (response) {
+            case CallResult.Failure<List<Outcome>> rejected -> rejected.rejected();
+            case CallResult.Success<List<Outcome>> given ->
                     given.value().stream()
-                            .map(Outcome::refused)
-                            .filter(refused -> refused != null && isReal(refused))
+                            .map(Outcome::error)
+                            .filter(rejected -> rejected != null && isFailure(rejected))
                             .findFirst()
                             .orElse(null);
         };
     }
 
     /** The controller's automatic leader rebalance may already have elected the replica. */
-    private static boolean isReal(Rejected refused) {
-        return refused.reason() != ErrorCode.ELECTION_NOT_NEEDED;
+    private static boolean isFailure(Rejection rejected) {
+        return rejected.reason() != ErrorCode.ELECTION_NOT_NEEDED;
     }
 
-    private static Rejected timedOut(int from, int to, boolean isShown) {
-        return new Rejected(
+    private static Rejection timedOut(int from, int to, boolean isElected) {
+        return new Rejection(
                 ErrorCode.REQUEST_TIMED_OUT,
                 "the leader of %s did not move from broker %d to broker %d within %d s: %s; see the events"
                         .formatted(
@@ -286,7 +287,7 @@ public final class LeaderDrill {
                                 from,
                                 to,
                                 TimeUnit.NANOSECONDS.toSeconds(ALL_NS_MAX),
-                                isShown
+                                isElected
                                         ? "no record arrived through the new leader"
                                         : "this gateway has not seen the new leader"));
     }
@@ -297,11 +298,11 @@ public final class LeaderDrill {
      */
     private void sendOne(int number, Arrivals arrivals) throws InterruptedException {
         long beganNs = clock.nanoTime();
-        boolean hasCome =
-                records.pass(number)
-                        .completeOnTimeout(false, giveUpMs, TimeUnit.MILLISECONDS)
+        boolean hasArrived =
+                records.roundTrip(number)
+                        .completeOnTimeout(false, recordTimeoutMs, TimeUnit.MILLISECONDS)
                         .join();
-        if (hasCome) {
+        if (hasArrived) {
             arrivals.add(clock.nanoTime());
         }
         pause(PERIOD_NS - (clock.nanoTime() - beganNs));

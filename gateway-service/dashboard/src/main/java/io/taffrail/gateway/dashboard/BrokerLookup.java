@@ -2,8 +2,8 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.BrokerViews.BrokerDetail;
 import io.taffrail.gateway.dashboard.BrokerViews.HostedReplica;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -39,30 +39,30 @@ final class BrokerLookup {
         this.clock = clock;
     }
 
-    CompletableFuture<Answer<BrokerDetail>> detail(
-            Channel.Broker asked, MetadataImage image, Access access) {
-        NodeImage node = image.node(asked.id());
+    CompletableFuture<CallResult<BrokerDetail>> detail(
+            Channel.Broker channel, MetadataImage image, Access access) {
+        NodeImage node = image.node(channel.id());
         if (node == null || node.role() != NodeRole.BROKER) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.RESOURCE_NOT_FOUND,
-                            "broker " + asked.id() + " is not registered"));
+                            "broker " + channel.id() + " is not registered"));
         }
-        return sizes(asked.id())
-                .thenApplyAsync(known -> Answer.of(detail(asked, image, access, known)));
+        return sizes(channel.id())
+                .thenApplyAsync(known -> CallResult.of(detail(channel, image, access, known)));
     }
 
     private BrokerDetail detail(
-            Channel.Broker asked,
+            Channel.Broker channel,
             MetadataImage image,
             Access access,
             Map<TopicPartition, Long> known) {
         Stream<HostedReplica> hosted =
                 image.topics().stream()
-                        .filter(topic -> ViewRights.mayKnowTopic(access, topic.name()))
+                        .filter(topic -> ViewPermissions.mayDescribeTopic(access, topic.name()))
                         .flatMap(topic ->
                                 topic.partitions().stream()
-                                        .filter(each -> each.hasReplica(asked.id()))
+                                        .filter(each -> each.hasReplica(channel.id()))
                                         .map(each ->
                                                 new HostedReplica(
                                                         topic.name(),
@@ -75,7 +75,7 @@ final class BrokerLookup {
                                                                         topic.name(),
                                                                         each.partition())))));
         Comparator<HostedReplica> order =
-                switch (asked.sort()) {
+                switch (channel.sort()) {
                     case NAME ->
                             Comparator.comparing(HostedReplica::topic)
                                     .thenComparingInt(HostedReplica::partition);
@@ -84,16 +84,16 @@ final class BrokerLookup {
                                     HostedReplica::sizeBytes,
                                     Comparator.nullsFirst(Comparator.naturalOrder()));
                 };
-        Pages.Cut<HostedReplica> page =
-                Pages.of(
+        ViewPaging.Slice<HostedReplica> page =
+                ViewPaging.of(
                         hosted,
                         HostedReplica::topic,
-                        asked.q(),
+                        channel.q(),
                         order,
-                        asked.isDescending(),
-                        asked.offset(),
-                        asked.limit());
-        StatsWindow stats = polls.stats(asked.id());
+                        channel.isDescending(),
+                        channel.offset(),
+                        channel.limit());
+        StatsWindow stats = polls.stats(channel.id());
         return new BrokerDetail(
                 page.total(),
                 page.items(),
@@ -110,12 +110,12 @@ final class BrokerLookup {
                         _ ->
                                 new Sizes(
                                         probe.stats(id, true)
-                                                .handleAsync((answer, _) -> {
+                                                .handleAsync((response, _) -> {
                                                     Map<TopicPartition, Long> bytes =
                                                             new HashMap<>();
-                                                    if (answer
+                                                    if (response
                                                             instanceof
-                                                            Answer.Given<BrokerStats> given) {
+                                                            CallResult.Success<BrokerStats> given) {
                                                         given.value()
                                                                 .logs()
                                                                 .forEach(log ->

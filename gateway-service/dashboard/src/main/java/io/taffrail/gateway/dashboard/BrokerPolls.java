@@ -2,8 +2,8 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.BrokerSample.TopicSample;
 import io.taffrail.gateway.dashboard.ClusterViews.Rates;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -11,7 +11,7 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
-import io.taffrail.protocol.wire.RefusedWrites;
+import io.taffrail.protocol.wire.RejectedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.HashMap;
@@ -35,11 +35,11 @@ final class BrokerPolls {
     private final ClusterMetadata metadata;
     private final Clock clock;
     private final Map<Integer, BrokerSample> samples = new ConcurrentHashMap<>();
-    private final Map<Integer, List<RefusedWrites>> refused = new ConcurrentHashMap<>();
+    private final Map<Integer, List<RejectedWrites>> rejected = new ConcurrentHashMap<>();
     private final Map<Integer, BrokerCompaction> compactions = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> strays = new ConcurrentHashMap<>();
     private final Map<Integer, StatsWindow> stats = new ConcurrentHashMap<>();
-    private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
 
     // Summed again only when a sample has changed.
     private volatile TopicTotals totals = new TopicTotals(Map.of(), Map.of());
@@ -58,43 +58,43 @@ final class BrokerPolls {
         Set<Integer> brokers =
                 image.brokers().stream().map(NodeImage::id).collect(Collectors.toSet());
         samples.keySet().retainAll(brokers);
-        refused.keySet().retainAll(brokers);
+        rejected.keySet().retainAll(brokers);
         compactions.keySet().retainAll(brokers);
         strays.keySet().retainAll(brokers);
         stats.keySet().retainAll(brokers);
         for (int id : brokers) {
-            if (asked.add(id)) {
-                ask(id);
+            if (inFlight.add(id)) {
+                poll(id);
             }
         }
     }
 
-    private void ask(int id) {
-        probe.refusedWrites(id)
-                .whenComplete((answer, _) ->
+    private void poll(int id) {
+        probe.rejectedWrites(id)
+                .whenComplete((response, _) ->
                         // The earlier rejections of an unresponsive broker are stale.
-                        refused.put(
+                        rejected.put(
                                 id,
-                                answer instanceof Answer.Given<List<RefusedWrites>> given
+                                response instanceof CallResult.Success<List<RejectedWrites>> given
                                         ? given.value()
                                         : List.of()));
         probe.compaction(id, null)
-                .whenComplete((answer, _) ->
+                .whenComplete((response, _) ->
                         compactions.put(
                                 id,
-                                answer instanceof Answer.Given<BrokerCompaction> given
+                                response instanceof CallResult.Success<BrokerCompaction> given
                                         ? given.value()
                                         : BrokerCompaction.NONE));
         probe.strays(id, StrayLogsRequest.count())
-                .whenComplete((answer, _) ->
+                .whenComplete((response, _) ->
                         strays.put(
                                 id,
-                                answer instanceof Answer.Given<StrayLogsResponse> given
+                                response instanceof CallResult.Success<StrayLogsResponse> given
                                         ? given.value().count()
                                         : 0));
         probe.stats(id, false)
-                .thenAccept(answer -> {
-                    if (answer instanceof Answer.Given<BrokerStats> given) {
+                .thenAccept(response -> {
+                    if (response instanceof CallResult.Success<BrokerStats> given) {
                         stats.compute(
                                 id,
                                 (_, earlier) ->
@@ -102,15 +102,15 @@ final class BrokerPolls {
                     }
                 });
         BrokerSample before = samples.get(id);
-        long known = before == null ? BrokerCounters.NOTHING : before.counters().stamp();
+        long known = before == null ? BrokerCounters.NO_STAMP : before.counters().stamp();
         probe.counters(id, known, null)
-                .whenComplete((answer, _) -> {
+                .whenComplete((response, _) -> {
                     try {
-                        if (answer instanceof Answer.Given<BrokerCounters> given) {
+                        if (response instanceof CallResult.Success<BrokerCounters> given) {
                             samples.put(id, BrokerSample.of(before, given.value(), clock.nowMs()));
                         }
                     } finally {
-                        asked.remove(id);
+                        inFlight.remove(id);
                     }
                 });
     }
@@ -141,8 +141,8 @@ final class BrokerPolls {
     }
 
     /** The writes that each broker is currently rejecting. Brokers without any are omitted. */
-    Map<Integer, List<RefusedWrites>> refusedWrites() {
-        Map<Integer, List<RefusedWrites>> now = new TreeMap<>(refused);
+    Map<Integer, List<RejectedWrites>> rejectedWrites() {
+        Map<Integer, List<RejectedWrites>> now = new TreeMap<>(rejected);
         now.values().removeIf(List::isEmpty);
         return now;
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's counters, with the rates since the previous sample. Immutable.
+ *
  * @param rates null until the second sample after a broker start
  * @param topics counters and rates of each topic; idle topics may be missing
  * @param atMs when this gateway received them, in epoch milliseconds
@@ -24,6 +25,7 @@ record BrokerSample(
 
     /**
      * The counters of a topic, on one broker or summed over several.
+     *
      * @param sizeBytes the size of the leaders' logs
      */
     record TopicSample(
@@ -48,7 +50,7 @@ record BrokerSample(
             return recordsInPerS > 0 || bytesInPerS > 0;
         }
 
-        private TopicSample atRest() {
+        private TopicSample idle() {
             return isActive() ? new TopicSample(recordsIn, bytesIn, 0, 0, sizeBytes) : this;
         }
     }
@@ -78,7 +80,7 @@ record BrokerSample(
         List<BrokerCounters.Topic> counted = now.topics();
         Map<String, TopicSample> topics = new HashMap<>();
         if (counted == null) {
-            before.forEach((name, sample) -> topics.put(name, sample.atRest()));
+            before.forEach((name, sample) -> topics.put(name, sample.idle()));
             return topics;
         }
         for (BrokerCounters.Topic topic : counted) {

@@ -34,7 +34,7 @@ public final class BrokerViews {
     /**
      * @param cpuPercent the percentage of one CPU used in the last minute; null if not measured
      * @param gcPercent the percentage of the last minute spent on garbage collection; null if not
-     * measured
+     *     measured
      */
     public record BrokerJvm(
             long uptimeMs,
@@ -46,6 +46,7 @@ public final class BrokerViews {
 
     /**
      * The time from a request's last byte to its response, including waiting.
+     *
      * @param maxMs the maximum over about the last two minutes
      */
     public record RequestTimes(String api, double perS, double meanMs, double maxMs) {}

@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.ClusterViews.Controller;
 import io.taffrail.gateway.dashboard.ClusterViews.Quorum;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.ClusterOperations.Voter;
 import io.taffrail.kernel.runtime.Clock;
@@ -23,13 +23,14 @@ final class CachedQuorum {
     private final Clock clock;
     private volatile @Nullable Known known;
 
-    private record Known(CompletableFuture<QuorumAnswer> answer, long askedMs) {}
+    private record Known(CompletableFuture<QuorumResponse> response, long requestedMs) {}
 
     /**
      * The active controller's response.
+     *
      * @param quorum null if there was no response
      */
-    record QuorumAnswer(ClusterOperations.@Nullable Quorum quorum) {
+    record QuorumResponse(ClusterOperations.@Nullable Quorum quorum) {
 
         boolean hasLeader() {
             return quorum != null && quorum.leaderId() >= 0;
@@ -47,37 +48,37 @@ final class CachedQuorum {
         }
 
         Quorum view() {
-            ClusterOperations.Quorum said = quorum;
-            if (said == null) {
+            ClusterOperations.Quorum reported = quorum;
+            if (reported == null) {
                 return new Quorum(null, 0, Map.of());
             }
             Map<Integer, ClusterViews.Voter> voters = new TreeMap<>();
-            for (Voter voter : said.voters()) {
+            for (Voter voter : reported.voters()) {
                 Long lag =
                         voter.lastIndex() < 0
                                 ? null
                                 : Long.valueOf(
-                                        Math.max(0, said.committedIndex() - voter.lastIndex()));
+                                        Math.max(0, reported.committedIndex() - voter.lastIndex()));
                 voters.put(
                         voter.id(), new ClusterViews.Voter(lag, Rounding.time(voter.caughtUpMs())));
             }
-            Integer leader = said.leaderId() < 0 ? null : said.leaderId();
-            return new Quorum(leader, said.leaderEpoch(), voters);
+            Integer leader = reported.leaderId() < 0 ? null : reported.leaderId();
+            return new Quorum(leader, reported.leaderEpoch(), voters);
         }
 
         Map<Integer, Controller> controllerViews() {
             Map<Integer, Controller> views = new TreeMap<>();
-            ClusterOperations.Quorum said = quorum;
-            if (said != null) {
-                for (Voter voter : said.voters()) {
+            ClusterOperations.Quorum reported = quorum;
+            if (reported != null) {
+                for (Voter voter : reported.voters()) {
                     views.put(
                             voter.id(),
                             new Controller(
                                     voter.host(),
                                     voter.port(),
-                                    voter.id() == said.leaderId(),
-                                    said.leaderEpoch(),
-                                    said.isUp(voter)));
+                                    voter.id() == reported.leaderId(),
+                                    reported.leaderEpoch(),
+                                    reported.isUp(voter)));
                 }
             }
             return views;
@@ -90,32 +91,34 @@ final class CachedQuorum {
     }
 
     /** The last response while it is fresh; null if no page has requested it recently. */
-    @Nullable QuorumAnswer last() {
+    @Nullable QuorumResponse last() {
         Known last = known;
-        boolean isFresh = last != null && clock.nowMs() - last.askedMs <= SILENCE_MS_MAX;
-        return last != null && isFresh ? last.answer.getNow(null) : null;
+        boolean isFresh = last != null && clock.nowMs() - last.requestedMs <= SILENCE_MS_MAX;
+        return last != null && isFresh ? last.response.getNow(null) : null;
     }
 
-    CompletableFuture<QuorumAnswer> newest() {
+    CompletableFuture<QuorumResponse> newest() {
         Known last = known;
         long nowMs = clock.nowMs();
         boolean isGood =
-                last != null && (!last.answer.isDone() || nowMs - last.askedMs <= AGE_MS_MAX);
+                last != null && (!last.response.isDone() || nowMs - last.requestedMs <= AGE_MS_MAX);
         if (last != null && isGood) {
-            return last.answer;
+            return last.response;
         }
-        CompletableFuture<QuorumAnswer> answer =
+        CompletableFuture<QuorumResponse> response =
                 operations
                         .describeQuorum()
-                        .handle((said, _) ->
-                                said instanceof Answer.Given<ClusterOperations.Quorum> given
-                                        ? new QuorumAnswer(given.value())
-                                        : new QuorumAnswer(null))
+                        .handle((reported, _) ->
+                                reported
+                                                instanceof
+                                                CallResult.Success<ClusterOperations.Quorum> given
+                                        ? new QuorumResponse(given.value())
+                                        : new QuorumResponse(null))
                         .completeOnTimeout(
-                                new QuorumAnswer(null),
+                                new QuorumResponse(null),
                                 Dashboard.CONTROLLER_MS_MAX,
                                 TimeUnit.MILLISECONDS);
-        known = new Known(answer, nowMs);
-        return answer;
+        known = new Known(response, nowMs);
+        return response;
     }
 }

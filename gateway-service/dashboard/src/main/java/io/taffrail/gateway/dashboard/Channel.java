@@ -21,6 +21,7 @@ public sealed interface Channel {
 
     /**
      * A broker with a page of its replicas.
+     *
      * @param q a case-insensitive substring of the topic's name; empty for all
      */
     record Broker(int id, String q, ReplicaSort sort, boolean isDescending, int offset, int limit)
@@ -39,6 +40,7 @@ public sealed interface Channel {
 
     /**
      * A page of topics.
+     *
      * @param q a case-insensitive substring of the name; empty for all
      * @param offset how many to skip
      * @param internal whether to include internal topics
@@ -55,6 +57,7 @@ public sealed interface Channel {
 
     /**
      * A page of groups.
+     *
      * @param q a case-insensitive substring of the name; empty for all
      * @param offset how many to skip
      */
@@ -72,6 +75,7 @@ public sealed interface Channel {
 
     /**
      * A page of events.
+     *
      * @param before only events with a lower index
      * @param type a type or a kind; empty for all
      * @param q a substring of the subject, the type or the principal; empty for all
@@ -87,6 +91,7 @@ public sealed interface Channel {
 
     /**
      * Time series.
+     *
      * @param names the series; empty for those of the cluster and its brokers
      */
     record Series(Resolution resolution, List<String> names) implements Channel {
@@ -95,7 +100,7 @@ public sealed interface Channel {
         public Series {
             names = List.copyOf(names);
             if (names.size() > NAMES_MAX) {
-                throw new BadChannel(
+                throw new InvalidChannelException(
                         names.size() + " series were requested, but the limit is " + NAMES_MAX);
             }
         }
@@ -120,20 +125,22 @@ public sealed interface Channel {
     }
 
     /** A request for an unknown channel, or with an invalid parameter. */
-    final class BadChannel extends RuntimeException {
+    final class InvalidChannelException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        BadChannel(String message) {
+        InvalidChannelException(String message) {
             super(message, null, false, false);
         }
     }
 
     private static void requirePage(int offset, int limit) {
         if (offset < 0) {
-            throw new BadChannel("offset " + offset + " is negative: offsets start at 0");
+            throw new InvalidChannelException(
+                    "offset " + offset + " is negative: offsets start at 0");
         }
         if (limit < 1 || limit > LIMIT_MAX) {
-            throw new BadChannel("limit " + limit + " is not between 1 and " + LIMIT_MAX);
+            throw new InvalidChannelException(
+                    "limit " + limit + " is not between 1 and " + LIMIT_MAX);
         }
     }
 
@@ -182,7 +189,7 @@ public sealed interface Channel {
                             parameters.number("to", Long.MAX_VALUE));
             case "series" -> series(parameters);
             default ->
-                    throw new BadChannel(
+                    throw new InvalidChannelException(
                             "unknown channel "
                                     + channel
                                     + ": use overview, nodes, topics, topic, groups, group, broker, transactions, events or series");
@@ -198,7 +205,7 @@ public sealed interface Channel {
                     case "24h" -> Resolution.MIDDLE;
                     case "30d" -> Resolution.COARSE;
                     default ->
-                            throw new BadChannel(
+                            throw new InvalidChannelException(
                                     "unknown range " + range + ": use 15m, 24h or 30d");
                 };
         return new Series(resolution, names.isEmpty() ? List.of() : list(names));
@@ -226,7 +233,8 @@ public sealed interface Channel {
         default String required(String name) {
             String given = get(name);
             if (given == null || given.isEmpty()) {
-                throw new BadChannel(name + " is missing: add the name of the topic or group");
+                throw new InvalidChannelException(
+                        name + " is missing: add the name of the topic or group");
             }
             return given;
         }
@@ -237,7 +245,7 @@ public sealed interface Channel {
                 case "true", "1", "yes", "on" -> true;
                 case "false", "0", "no", "off" -> false;
                 default ->
-                        throw new BadChannel(
+                        throw new InvalidChannelException(
                                 "invalid " + name + " " + given + ": use true or false");
             };
         }
@@ -247,7 +255,9 @@ public sealed interface Channel {
             return switch (order) {
                 case "asc" -> false;
                 case "desc" -> true;
-                default -> throw new BadChannel("invalid order " + order + ": use asc or desc");
+                default ->
+                        throw new InvalidChannelException(
+                                "invalid order " + order + ": use asc or desc");
             };
         }
 
@@ -256,14 +266,14 @@ public sealed interface Channel {
             try {
                 return given == null || given.isEmpty() ? otherwise : Long.parseLong(given);
             } catch (NumberFormatException e) {
-                throw new BadChannel(name + " " + given + " is not an integer");
+                throw new InvalidChannelException(name + " " + given + " is not an integer");
             }
         }
 
         default int integer(String name, int otherwise) {
             long number = number(name, otherwise);
             if (number != (int) number) {
-                throw new BadChannel(name + " " + number + " is too large");
+                throw new InvalidChannelException(name + " " + number + " is too large");
             }
             return (int) number;
         }
@@ -282,7 +292,7 @@ public sealed interface Channel {
             for (E value : type.getEnumConstants()) {
                 known.append(known.isEmpty() ? "" : ", ").append(value.name());
             }
-            throw new BadChannel(
+            throw new InvalidChannelException(
                     "unknown "
                             + name
                             + " "

@@ -1,15 +1,15 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
+import io.taffrail.gateway.dashboard.CachedQuorum.QuorumResponse;
 import io.taffrail.gateway.dashboard.ClusterViews.Controller;
 import io.taffrail.gateway.dashboard.ClusterViews.Disk;
-import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.protocol.wire.BrokerCompaction;
-import io.taffrail.protocol.wire.RefusedWrites;
+import io.taffrail.protocol.wire.RejectedWrites;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,17 +26,18 @@ import org.jspecify.annotations.Nullable;
 final class ClusterFindings {
 
     /** The history event that marks the start of a broker's downtime. */
-    static final String WENT_DOWN = "NODE_FENCED";
+    static final String FENCED_EVENT = "NODE_FENCED";
 
     private static final int TOPICS_MAX = 3;
 
     /**
      * A gateway's knowledge of the cluster.
+     *
      * @param brokersUp the number of live brokers
      * @param down registered brokers that are down
-     * @param silent live brokers that do not respond to this gateway
+     * @param unresponsive live brokers that do not respond to this gateway
      * @param quorum null until a page has requested it
-     * @param refused the writes that each broker is currently rejecting
+     * @param rejected the writes that each broker is currently rejecting
      * @param compactions the compaction status of each broker
      * @param strays the number of stray logs on each broker
      * @param largestTopics a broker's largest topics that the caller may describe
@@ -45,10 +46,10 @@ final class ClusterFindings {
             ImageTally tally,
             int brokersUp,
             Collection<Integer> down,
-            Collection<Integer> silent,
-            @Nullable QuorumAnswer quorum,
+            Collection<Integer> unresponsive,
+            @Nullable QuorumResponse quorum,
             Map<Integer, Map<String, Disk>> disks,
-            Map<Integer, List<RefusedWrites>> refused,
+            Map<Integer, List<RejectedWrites>> rejected,
             Map<Integer, BrokerCompaction> compactions,
             Map<Integer, Integer> strays,
             IntFunction<List<String>> largestTopics) {}
@@ -71,7 +72,7 @@ final class ClusterFindings {
         findings.controllers();
         findings.partitions();
         findings.settings();
-        Set<Integer> full = findings.refusals();
+        Set<Integer> full = findings.diskRejections();
         facts.disks().forEach((broker, disks) -> findings.disks(broker, disks, full));
         facts.compactions()
                 .forEach((broker, compaction) ->
@@ -83,7 +84,7 @@ final class ClusterFindings {
     private void brokers() {
         if (facts.brokersUp() == 0) {
             add(
-                    Harm.NOTHING_WORKS,
+                    Impact.NOTHING_WORKS,
                     "brokers",
                     "No broker is up",
                     "Records cannot be written or read.",
@@ -93,7 +94,7 @@ final class ClusterFindings {
         for (int id : facts.down()) {
             int lacking = facts.tally().missing().getOrDefault(id, 0);
             add(
-                    Harm.BROKER_DOWN,
+                    Impact.BROKER_DOWN,
                     downKey(Integer.toString(id)),
                     "Broker " + id + " is down",
                     lacking == 0
@@ -104,9 +105,9 @@ final class ClusterFindings {
                     "Start the broker. Check its log for why it stopped.",
                     Page.of("broker", id));
         }
-        for (int id : facts.silent()) {
+        for (int id : facts.unresponsive()) {
             add(
-                    Harm.BROKER_SILENT,
+                    Impact.BROKER_SILENT,
                     "silent/" + id,
                     "Broker " + id + " is not responding to this gateway",
                     "Its rates and disks are not measured. Clients may have the same problem.",
@@ -119,7 +120,7 @@ final class ClusterFindings {
         for (ClusterSettings.Conflict conflict : ClusterSettings.conflicts(facts.tally().image())) {
             found.add(
                     Finding.of(
-                            Harm.SETTINGS_DIFFER,
+                            Impact.SETTINGS_DIFFER,
                             "settings/" + conflict.name(),
                             conflict.describe(),
                             capitalized(conflict.describe()),
@@ -137,7 +138,7 @@ final class ClusterFindings {
         for (var override : ClusterSettings.overrides(image)) {
             found.add(
                     Finding.of(
-                            Harm.SETTINGS_DIFFER,
+                            Impact.SETTINGS_DIFFER,
                             "settings/" + override.name() + "/" + override.broker(),
                             override.describe(),
                             override.describe(),
@@ -149,13 +150,13 @@ final class ClusterFindings {
     }
 
     private void controllers() {
-        QuorumAnswer quorum = facts.quorum();
+        QuorumResponse quorum = facts.quorum();
         if (quorum == null) {
             return;
         }
         if (!quorum.hasLeader()) {
             add(
-                    Harm.NO_CONTROLLER,
+                    Impact.NO_CONTROLLER,
                     "quorum",
                     "No active controller is responding",
                     "Records can still be written and read. Topics and settings cannot be changed, and the"
@@ -167,7 +168,7 @@ final class ClusterFindings {
         for (Map.Entry<Integer, Controller> each : quorum.controllerViews().entrySet()) {
             if (!Boolean.TRUE.equals(each.getValue().up())) {
                 add(
-                        Harm.CONTROLLER_DOWN,
+                        Impact.CONTROLLER_DOWN,
                         "controller/" + each.getKey(),
                         "Controller " + each.getKey() + " is down",
                         "The other controllers have taken over. A majority of the controllers must be up.",
@@ -178,34 +179,34 @@ final class ClusterFindings {
     }
 
     private void partitions() {
-        Shortfall offline = facts.tally().withoutLeader();
+        AffectedPartitions offline = facts.tally().withoutLeader();
         var incomplete = new RecoveryFindings(facts.tally().image());
         found.addAll(incomplete.findings());
         if (offline.partitions() > incomplete.partitions()) {
             boolean isOne = offline.partitions() == 1;
             add(
-                    Harm.PARTITIONS_OFFLINE,
+                    Impact.PARTITIONS_OFFLINE,
                     "offline",
                     (isOne
-                                    ? "Partition " + offline.inWords() + " is"
+                                    ? "Partition " + offline.describe() + " is"
                                     : offline.partitions() + " partitions are")
                             + " offline",
                     (isOne ? "It can" : "They can")
                             + " be neither written nor read: no in-sync replica is up"
-                            + (isOne ? "." : " (" + offline.inWords() + ")."),
+                            + (isOne ? "." : " (" + offline.describe() + ")."),
                     start(offline.brokers()),
                     topics(offline));
         }
-        Shortfall few = facts.tally().belowMinimum();
+        AffectedPartitions few = facts.tally().belowMinimum();
         if (few.partitions() > 0) {
             add(
-                    Harm.WRITES_REFUSED,
+                    Impact.WRITES_REFUSED,
                     "minimum",
                     partitions(few.partitions()) + " too few in-sync replicas",
                     "Writes with acks=all to "
-                            + few.inWords()
+                            + few.describe()
                             + " are rejected"
-                            + refusedForLackOfReplicas()
+                            + notEnoughReplicasSuffix()
                             + ".",
                     start(few.brokers()),
                     topics(few));
@@ -215,7 +216,7 @@ final class ClusterFindings {
                 .forEach((id, count) -> {
                     if (!facts.down().contains(id)) {
                         add(
-                                Harm.REPLICAS_BEHIND,
+                                Impact.REPLICAS_BEHIND,
                                 "behind/" + id,
                                 "Broker "
                                         + id
@@ -229,55 +230,55 @@ final class ClusterFindings {
                 });
     }
 
-    private String refusedForLackOfReplicas() {
+    private String notEnoughReplicasSuffix() {
         long count =
-                facts.refused().values().stream()
+                facts.rejected().values().stream()
                         .flatMap(List::stream)
-                        .filter(ClusterFindings::isLackOfReplicas)
-                        .mapToLong(RefusedWrites::count)
+                        .filter(ClusterFindings::isNotEnoughReplicas)
+                        .mapToLong(RejectedWrites::count)
                         .sum();
         return count == 0 ? "" : ": " + count + " so far";
     }
 
-    private static boolean isLackOfReplicas(RefusedWrites refused) {
-        return refused.reason().startsWith(ErrorCode.NOT_ENOUGH_REPLICAS.name());
+    private static boolean isNotEnoughReplicas(RejectedWrites rejected) {
+        return rejected.reason().startsWith(ErrorCode.NOT_ENOUGH_REPLICAS.name());
     }
 
     /**
      * Adds a finding for each broker whose disk rejects writes. A lack of replicas is reported from
      * the metadata instead.
      */
-    private Set<Integer> refusals() {
-        Set<Integer> refusing = new HashSet<>();
-        facts.refused()
+    private Set<Integer> diskRejections() {
+        Set<Integer> rejecting = new HashSet<>();
+        facts.rejected()
                 .forEach((broker, all) -> {
-                    List<RefusedWrites> ofDisk =
-                            all.stream().filter(each -> !isLackOfReplicas(each)).toList();
+                    List<RejectedWrites> ofDisk =
+                            all.stream().filter(each -> !isNotEnoughReplicas(each)).toList();
                     if (!ofDisk.isEmpty()) {
-                        refusing.add(broker);
-                        refusal(broker, ofDisk);
+                        rejecting.add(broker);
+                        diskRejection(broker, ofDisk);
                     }
                 });
-        return refusing;
+        return rejecting;
     }
 
     /** The broker's message has the cause before the first colon and the remedy after it. */
-    private void refusal(int broker, List<RefusedWrites> refused) {
-        RefusedWrites first = refused.getFirst();
+    private void diskRejection(int broker, List<RejectedWrites> rejected) {
+        RejectedWrites first = rejected.getFirst();
         int at = first.message().indexOf(": ");
         String cause = at < 0 ? first.message() : first.message().substring(0, at);
         String remedy =
                 at < 0
                         ? "See the broker's log"
                         : capitalized(withoutDetail(first.message().substring(at + 2)));
-        long count = refused.stream().mapToLong(RefusedWrites::count).sum();
-        long sinceMs = refused.stream().mapToLong(RefusedWrites::sinceMs).min().orElse(0);
-        List<String> topics = refused.stream().map(RefusedWrites::topic).distinct().toList();
+        long count = rejected.stream().mapToLong(RejectedWrites::count).sum();
+        long sinceMs = rejected.stream().mapToLong(RejectedWrites::sinceMs).min().orElse(0);
+        List<String> topics = rejected.stream().map(RejectedWrites::topic).distinct().toList();
         int more = topics.size() - TOPICS_MAX;
         String brief = "broker " + broker + " is rejecting writes: " + cause;
         found.add(
                 Finding.of(
-                        Harm.WRITES_REFUSED,
+                        Impact.WRITES_REFUSED,
                         "refused/" + broker,
                         brief,
                         capitalized(brief),
@@ -303,19 +304,19 @@ final class ClusterFindings {
         return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    private void disks(int broker, Map<String, Disk> disks, Set<Integer> refusing) {
+    private void disks(int broker, Map<String, Disk> disks, Set<Integer> rejecting) {
         disks.forEach((path, disk) -> {
             if (disk.offline()) {
                 add(
-                        Harm.DISK_FAILED,
+                        Impact.DISK_FAILED,
                         "disk/" + broker + path,
                         "Broker " + broker + " has a failed disk at " + path,
                         "Its partitions on that disk have one fewer replica, or are offline.",
                         "Replace the disk, then restart the broker.",
                         Page.of("broker", broker));
-            } else if (DiskSpace.isAlmostFull(disk) && !refusing.contains(broker)) {
+            } else if (DiskSpace.isAlmostFull(disk) && !rejecting.contains(broker)) {
                 add(
-                        Harm.DISK_ALMOST_FULL,
+                        Impact.DISK_ALMOST_FULL,
                         "disk/" + broker + path,
                         "Broker "
                                 + broker
@@ -340,8 +341,9 @@ final class ClusterFindings {
                 : " Largest topics on this broker: " + String.join(", ", topics) + ".";
     }
 
-    private void add(Harm harm, String key, String what, String effect, String advice, Page page) {
-        found.add(Finding.of(harm, key, "", what, null, effect, advice, page));
+    private void add(
+            Impact impact, String key, String what, String effect, String advice, Page page) {
+        found.add(Finding.of(impact, key, "", what, null, effect, advice, page));
     }
 
     private static String partitions(int count) {
@@ -363,8 +365,8 @@ final class ClusterFindings {
                 + ".";
     }
 
-    private static Page topics(Shortfall partitions) {
-        return partitions.isOfOneTopic()
+    private static Page topics(AffectedPartitions partitions) {
+        return partitions.hasSingleTopic()
                 ? Page.of("topic", partitions.firstTopic())
                 : Page.of("topics");
     }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
-import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
+import io.taffrail.gateway.dashboard.CachedQuorum.QuorumResponse;
 import io.taffrail.gateway.dashboard.ClusterFindings.Facts;
 import io.taffrail.gateway.dashboard.ClusterViews.Broker;
 import io.taffrail.gateway.dashboard.ClusterViews.Counts;
@@ -36,7 +36,7 @@ record ClusterViewBuilder(
         ImageTally tally,
         BrokerPolls brokers,
         NodeStateTimes states,
-        QuorumAnswer quorum,
+        QuorumResponse quorum,
         @Nullable GroupSnapshot groups,
         List<Finding> transactions,
         Observation others,
@@ -66,7 +66,8 @@ record ClusterViewBuilder(
             Access access) {
         MetadataImage image = tally.image();
         Counts counts = counts();
-        Diagnosis diagnosis = diagnosis(quorum, topic -> ViewRights.mayKnowTopic(access, topic));
+        Diagnosis diagnosis =
+                diagnosis(quorum, topic -> ViewPermissions.mayDescribeTopic(access, topic));
         times.update(diagnosis.keys(), nowMs);
         return new Overview(
                 image.clusterId(),
@@ -76,7 +77,7 @@ record ClusterViewBuilder(
                         diagnosis.facts(),
                         counts,
                         diagnosis.findings().stream()
-                                .map(each -> ViewRights.shown(each, image, access))
+                                .map(each -> ViewPermissions.filtered(each, image, access))
                                 .toList(),
                         times),
                 counts,
@@ -85,7 +86,7 @@ record ClusterViewBuilder(
                 groups == null
                         ? List.of()
                         : groups.worst().stream()
-                                .filter(lag -> ViewRights.mayKnow(access, lag))
+                                .filter(lag -> ViewPermissions.mayDescribe(access, lag))
                                 .toList(),
                 diagnosis.facts().disks(),
                 events,
@@ -94,13 +95,13 @@ record ClusterViewBuilder(
     }
 
     /**
-     * @param asked the state of the controllers; null until a page has requested it
+     * @param knownQuorum the state of the controllers; null until a page has requested it
      */
-    Diagnosis diagnosis(@Nullable QuorumAnswer asked) {
-        return diagnosis(asked, _ -> true);
+    Diagnosis diagnosis(@Nullable QuorumResponse knownQuorum) {
+        return diagnosis(knownQuorum, _ -> true);
     }
 
-    private Diagnosis diagnosis(@Nullable QuorumAnswer asked, Predicate<String> isVisible) {
+    private Diagnosis diagnosis(@Nullable QuorumResponse knownQuorum, Predicate<String> isVisible) {
         Map<Integer, Map<String, Disk>> disks = new TreeMap<>();
         List<Integer> down = new ArrayList<>();
         List<Integer> silent = new ArrayList<>();
@@ -123,9 +124,9 @@ record ClusterViewBuilder(
                         tally.image().brokers().size(),
                         down,
                         silent,
-                        asked,
+                        knownQuorum,
                         disks,
-                        brokers.refusedWrites(),
+                        brokers.rejectedWrites(),
                         brokers.compactions(),
                         brokers.strays(),
                         broker ->
@@ -148,7 +149,7 @@ record ClusterViewBuilder(
 
     private boolean isReplacedByThreshold(Finding finding) {
         String name = finding.problem().name();
-        return finding.harm() == Finding.Harm.GROUP_BEHIND
+        return finding.impact() == Finding.Impact.GROUP_BEHIND
                 && name != null
                 && thresholds.ms(name) != null;
     }

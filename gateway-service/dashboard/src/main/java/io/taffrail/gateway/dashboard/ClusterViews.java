@@ -47,13 +47,14 @@ public final class ClusterViews {
 
     /**
      * A problem that needs attention.
+     *
      * @param level warn or bad; note for a group that may be abandoned
      * @param what such as {@code Broker 2 is down}
      * @param sinceMs null if this gateway does not know it
      * @param effect the impact on users
      * @param advice the remedy
      * @param page the relevant page: broker, brokers, topic, topics, group, groups, queues,
-     * connectors, topology or events
+     *     connectors, topology or events
      * @param name the name of that broker, topic or group; null for the other pages
      */
     public record Problem(

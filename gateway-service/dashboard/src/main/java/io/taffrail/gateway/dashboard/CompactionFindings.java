@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCompaction.Log;
@@ -53,6 +53,13 @@ final class CompactionFindings {
     private static Finding finding(
             String key, String what, String effect, String advice, int broker) {
         return Finding.of(
-                Harm.NOT_COMPACTED, key, "", what, null, effect, advice, Page.of("broker", broker));
+                Impact.NOT_COMPACTED,
+                key,
+                "",
+                what,
+                null,
+                effect,
+                advice,
+                Page.of("broker", broker));
     }
 }

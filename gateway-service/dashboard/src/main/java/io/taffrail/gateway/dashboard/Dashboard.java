@@ -2,25 +2,25 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.alerts.Observation;
-import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
+import io.taffrail.gateway.dashboard.CachedQuorum.QuorumResponse;
 import io.taffrail.gateway.dashboard.EventViews.Event;
 import io.taffrail.gateway.dashboard.EventViews.EventPage;
-import io.taffrail.gateway.dashboard.series.SeriesBook;
-import io.taffrail.gateway.dashboard.series.SeriesBook.SeriesView;
+import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
+import io.taffrail.gateway.dashboard.series.TimeSeriesStore.SeriesView;
 import io.taffrail.gateway.lag.GroupLags;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
-import io.taffrail.gateway.link.GroupDirectory;
+import io.taffrail.gateway.link.GroupAdmin;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.kernel.Release;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
@@ -72,10 +72,10 @@ public final class Dashboard {
     private final OtherProblems others;
     private final int partitionsMax;
     private final OpenListeners.Bound listensOn;
-    private final SeriesBook book = new SeriesBook();
+    private final TimeSeriesStore book = new TimeSeriesStore();
     private final SeriesRecorder recorder = new SeriesRecorder(book);
     private final AtomicBoolean isRecording = new AtomicBoolean();
-    private final AtomicBoolean hasAskedSince = new AtomicBoolean();
+    private final AtomicBoolean hasQueriedFencingTimes = new AtomicBoolean();
     private final NodeStateTimes states = new NodeStateTimes();
     private final ProblemTimes problemTimes = new ProblemTimes();
     private volatile List<HistoryLine> lastEvents = List.of();
@@ -86,14 +86,14 @@ public final class Dashboard {
             ClusterMetadata metadata,
             PartitionReader reader,
             ClusterOperations operations,
-            GroupDirectory groups,
+            GroupAdmin groups,
             BrokerProbe brokers,
             ClusterHistory history,
             TransactionDirectory transactions) {}
 
     /**
      * @param partitionsMax topics with more partitions show only the offsets of open logs, because
-     * requesting an end offset opens the log
+     *     requesting an end offset opens the log
      * @param readsMax how many records one snapshot may read for their timestamps
      * @param listensOn the addresses that the listeners of this process are bound to
      */
@@ -142,10 +142,10 @@ public final class Dashboard {
             states.update(metadata.image(), nowMs);
             recorder.record(tally(), brokers, groups.last(), nowMs);
             // Runs even if no page is open, so that the next page can show when each problem began.
-            var views = views(new QuorumAnswer(null), groups.last());
+            var views = views(new QuorumResponse(null), groups.last());
             problemTimes.update(views.diagnosis(quorum.last()).keys(), nowMs);
-            if (problemTimes.hasOlder() && hasAskedSince.compareAndSet(false, true)) {
-                askSince();
+            if (problemTimes.hasOlder() && hasQueriedFencingTimes.compareAndSet(false, true)) {
+                queryFencingTimes();
             }
         } finally {
             isRecording.set(false);
@@ -156,10 +156,10 @@ public final class Dashboard {
      * Queries the history, once, for the fencing times of brokers that were down before this
      * gateway started.
      */
-    private void askSince() {
-        history.lines(newestOf(ClusterFindings.WENT_DOWN))
-                .thenAccept(answer -> {
-                    if (answer instanceof Answer.Given<List<HistoryLine>> given) {
+    private void queryFencingTimes() {
+        history.lines(newestOf(ClusterFindings.FENCED_EVENT))
+                .thenAccept(response -> {
+                    if (response instanceof CallResult.Success<List<HistoryLine>> given) {
                         // The newest event comes first and is used, because a broker may have been
                         // down earlier too.
                         given.value()
@@ -176,45 +176,49 @@ public final class Dashboard {
     }
 
     /** The end of the last point of these series, in epoch milliseconds. */
-    public long endMs(Channel.Series asked) {
-        return book.endMs(asked.resolution());
+    public long endMs(Channel.Series requested) {
+        return book.endMs(requested.resolution());
     }
 
     /** All points of these series. */
-    public SeriesView whole(Channel.Series asked) {
-        return book.whole(asked.resolution(), names(asked));
+    public SeriesView whole(Channel.Series requested) {
+        return book.whole(requested.resolution(), names(requested));
     }
 
     /** The points of these series after a time. */
-    public SeriesView since(Channel.Series asked, long endMs) {
-        return book.since(asked.resolution(), names(asked), endMs);
+    public SeriesView since(Channel.Series requested, long endMs) {
+        return book.since(requested.resolution(), names(requested), endMs);
     }
 
-    private Collection<String> names(Channel.Series asked) {
-        return asked.names().isEmpty() ? SeriesRecorder.ofTheCluster(book.names()) : asked.names();
+    private Collection<String> names(Channel.Series requested) {
+        return requested.names().isEmpty()
+                ? SeriesRecorder.clusterSeries(book.names())
+                : requested.names();
     }
 
     /**
      * Builds a view of the data that the caller may see. Completes on any thread. The view is
      * serialized as JSON.
      */
-    public CompletableFuture<? extends Answer<?>> view(Channel channel, CallerAccess caller) {
-        Rejected objection = ViewRights.objection(channel, caller);
-        return objection == null
+    public CompletableFuture<? extends CallResult<?>> view(Channel channel, CallerAccess caller) {
+        Rejection rejection = ViewPermissions.denial(channel, caller);
+        return rejection == null
                 ? view(channel, caller.now())
-                : CompletableFuture.completedFuture(Answer.refused(objection));
+                : CompletableFuture.completedFuture(CallResult.failure(rejection));
     }
 
-    private CompletableFuture<? extends Answer<?>> view(Channel channel, Access access) {
+    private CompletableFuture<? extends CallResult<?>> view(Channel channel, Access access) {
         return switch (channel) {
             case Channel.Overview _ -> overview(access);
             case Channel.Nodes _ ->
-                    quorum.newest().thenApply(seen -> Answer.of(views(seen, null).nodes()));
-            case Channel.Broker asked -> brokerLookup.detail(asked, metadata.image(), access);
-            case Channel.Topics asked ->
+                    quorum.newest().thenApply(seen -> CallResult.of(views(seen, null).nodes()));
+            case Channel.Broker requested ->
+                    brokerLookup.detail(requested, metadata.image(), access);
+            case Channel.Topics requested ->
                     newestGroups(access)
                             .thenApply(snapshot ->
-                                    Answer.of(topicViews(tally(), snapshot).page(asked, access)));
+                                    CallResult.of(
+                                            topicViews(tally(), snapshot).page(requested, access)));
             case Channel.Topic topic ->
                     newestGroups(access)
                             .thenCompose(snapshot -> {
@@ -222,32 +226,35 @@ public final class Dashboard {
                                 return topics.detail(
                                         topic.name(), topicViews(now, snapshot), snapshot, access);
                             });
-            case Channel.Groups asked ->
+            case Channel.Groups requested ->
                     groups.notOlderThan(GROUPS_AGE_MS)
-                            .thenApply(answer ->
-                                    answer.map(snapshot ->
+                            .thenApply(response ->
+                                    response.map(snapshot ->
                                             GroupViewBuilder.page(
-                                                    ViewRights.shown(snapshot, access), asked)));
+                                                    ViewPermissions.filtered(snapshot, access),
+                                                    requested)));
             case Channel.Group group ->
                     newestGroups()
                             .thenCompose(snapshot -> groupLookup.detail(group.name(), snapshot))
-                            .thenApply(answer ->
-                                    answer.map(detail -> ViewRights.shown(detail, access)));
+                            .thenApply(response ->
+                                    response.map(
+                                            detail -> ViewPermissions.filtered(detail, access)));
             case Channel.Transactions _ ->
                     newestGroups()
                             .thenCompose(transactions::page)
-                            .thenApply(
-                                    answer -> answer.map(page -> ViewRights.shown(page, access)));
-            case Channel.Series asked -> CompletableFuture.completedFuture(Answer.of(whole(asked)));
-            case Channel.Events asked -> events(asked, access);
+                            .thenApply(response ->
+                                    response.map(page -> ViewPermissions.filtered(page, access)));
+            case Channel.Series requested ->
+                    CompletableFuture.completedFuture(CallResult.of(whole(requested)));
+            case Channel.Events requested -> events(requested, access);
         };
     }
 
-    private CompletableFuture<Answer<ClusterViews.Overview>> overview(Access access) {
+    private CompletableFuture<CallResult<ClusterViews.Overview>> overview(Access access) {
         var visible = new VisibleHistory(history, access);
         CompletableFuture<List<Event>> events =
                 history.lines(HistoryQuery.newest(OVERVIEW_EVENTS))
-                        .handle((answer, _) -> eventsOf(answer))
+                        .handle((response, _) -> eventsOf(response))
                         .completeOnTimeout(lastEvents, CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS)
                         .thenApply(lines ->
                                 lines.stream()
@@ -258,7 +265,7 @@ public final class Dashboard {
                 .thenCombine(
                         events,
                         (views, newest) ->
-                                Answer.of(
+                                CallResult.of(
                                         views.overview(
                                                 Release.VERSION,
                                                 newest,
@@ -314,55 +321,59 @@ public final class Dashboard {
     }
 
     /** Falls back to the last known events if no controller responds. */
-    private List<HistoryLine> eventsOf(@Nullable Answer<List<HistoryLine>> answer) {
-        if (answer instanceof Answer.Given<List<HistoryLine>> given) {
+    private List<HistoryLine> eventsOf(@Nullable CallResult<List<HistoryLine>> response) {
+        if (response instanceof CallResult.Success<List<HistoryLine>> given) {
             lastEvents = given.value();
         }
         return lastEvents;
     }
 
-    private CompletableFuture<Answer<EventPage>> events(Channel.Events asked, Access access) {
+    private CompletableFuture<CallResult<EventPage>> events(
+            Channel.Events requested, Access access) {
         return new VisibleHistory(history, access)
-                .lines(query(asked))
-                .thenApply(answer ->
-                        answer.map(lines ->
+                .lines(query(requested))
+                .thenApply(response ->
+                        response.map(lines ->
                                 new EventPage(
                                         lines.stream()
-                                                .limit(asked.limit())
+                                                .limit(requested.limit())
                                                 .map(EventSentences::event)
                                                 .toList(),
-                                        lines.size() == query(asked).limit())));
+                                        lines.size() == query(requested).limit())));
     }
 
     /**
      * Requests one more event than a page shows, to detect whether there are older ones. At the
      * controller's limit, a full page counts as having older ones.
      */
-    private static HistoryQuery query(Channel.Events asked) {
+    private static HistoryQuery query(Channel.Events requested) {
         return new HistoryQuery(
-                asked.before(),
+                requested.before(),
                 -1,
-                Math.min(asked.limit() + 1, Channel.LIMIT_MAX),
-                EventSentences.types(asked.type()),
-                asked.q().isEmpty() ? null : asked.q(),
-                asked.fromMs(),
-                asked.toMs());
+                Math.min(requested.limit() + 1, Channel.LIMIT_MAX),
+                EventSentences.types(requested.type()),
+                requested.q().isEmpty() ? null : requested.q(),
+                requested.fromMs(),
+                requested.toMs());
     }
 
     /**
      * The groups, or null if their coordinators do not respond. Topics are then shown without them.
      */
     private CompletableFuture<@Nullable GroupSnapshot> newestGroups() {
-        return groups.atOnce(GROUPS_AGE_MS_MAX, GROUPS_AGE_MS)
-                .handle((answer, _) ->
-                        answer instanceof Answer.Given<GroupSnapshot> given ? given.value() : null);
+        return groups.cachedOrNew(GROUPS_AGE_MS_MAX, GROUPS_AGE_MS)
+                .handle((response, _) ->
+                        response instanceof CallResult.Success<GroupSnapshot> given
+                                ? given.value()
+                                : null);
     }
 
     private CompletableFuture<@Nullable GroupSnapshot> newestGroups(Access access) {
-        return newestGroups().thenApply(all -> all == null ? null : ViewRights.shown(all, access));
+        return newestGroups()
+                .thenApply(all -> all == null ? null : ViewPermissions.filtered(all, access));
     }
 
-    private ClusterViewBuilder views(QuorumAnswer seen, @Nullable GroupSnapshot snapshot) {
+    private ClusterViewBuilder views(QuorumResponse seen, @Nullable GroupSnapshot snapshot) {
         return new ClusterViewBuilder(
                 tally(),
                 brokers,

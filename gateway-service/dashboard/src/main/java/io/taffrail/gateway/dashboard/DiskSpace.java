@@ -27,6 +27,7 @@ final class DiskSpace {
     /**
      * The topics that use the most space on a broker, largest first. Brokers report only the
      * partitions that they lead, so all partitions of a topic are assumed to be equally large.
+     *
      * @param sizeBytes a topic's size, counting one replica of each partition
      */
     static List<String> largestTopics(

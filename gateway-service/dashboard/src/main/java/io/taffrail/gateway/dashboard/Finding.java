@@ -7,14 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A problem and its severity.
+ *
  * @param key stable for as long as the problem lasts
  * @param brief its phrase in the cluster's health summary; empty if the summary counts such
- * problems itself
+ *     problems itself
  */
-record Finding(Harm harm, String key, String brief, Problem problem) {
+record Finding(Impact impact, String key, String brief, Problem problem) {
 
     /** The impact of a problem on users, the most severe first. */
-    enum Harm {
+    enum Impact {
         NOTHING_WORKS("bad"),
         PARTITIONS_OFFLINE("bad"),
         WRITES_REFUSED("bad"),
@@ -41,7 +42,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
 
         final String level;
 
-        Harm(String level) {
+        Impact(String level) {
             this.level = level;
         }
     }
@@ -59,7 +60,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
     }
 
     static Finding of(
-            Harm harm,
+            Impact impact,
             String key,
             String brief,
             String what,
@@ -68,23 +69,23 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
             String advice,
             Page page) {
         return new Finding(
-                harm,
+                impact,
                 key,
                 brief,
-                new Problem(harm.level, what, sinceMs, effect, advice, page.kind, page.name));
+                new Problem(impact.level, what, sinceMs, effect, advice, page.kind, page.name));
     }
 
     static Finding of(Alert alert) {
-        Harm harm = Harm.valueOf(alert.type().toUpperCase(Locale.ROOT));
+        Impact impact = Impact.valueOf(alert.type().toUpperCase(Locale.ROOT));
         String page =
-                switch (harm) {
+                switch (impact) {
                     case GROUP_LAG -> "group";
                     case QUEUE_LAG -> "queues";
                     default -> "connectors";
                 };
         String what = alert.summary();
         return of(
-                harm,
+                impact,
                 alert.id(),
                 what,
                 what,
@@ -97,7 +98,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
     Alert toAlert() {
         return new Alert(
                 key,
-                harm.name().toLowerCase(Locale.ROOT),
+                impact.name().toLowerCase(Locale.ROOT),
                 problem.level().equals("bad") ? Alert.CRITICAL : Alert.WARNING,
                 problem.name(),
                 problem.what(),
@@ -106,7 +107,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
     }
 
     boolean needsAttention() {
-        return harm != Harm.GROUP_IDLE;
+        return impact != Impact.GROUP_IDLE;
     }
 
     /** The problem with the start time that the gateway recorded, unless it has its own. */

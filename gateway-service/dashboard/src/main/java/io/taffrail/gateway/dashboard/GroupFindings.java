@@ -1,11 +1,11 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupDirectory.Description;
-import io.taffrail.gateway.link.GroupDirectory.Member;
+import io.taffrail.gateway.link.GroupAdmin.Description;
+import io.taffrail.gateway.link.GroupAdmin.Member;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,13 +25,13 @@ final class GroupFindings {
     private static final int REBALANCES_MIN = 10;
 
     /** A group without a rebalance for this long counts as stable. */
-    private static final long RESTLESS_MS = 6 * 60_000;
+    private static final long RECENT_REBALANCE_MS = 6 * 60_000;
 
     /**
      * The tolerance for comparing rates. Consumers commit only every few seconds, so their rate is
      * approximate.
      */
-    private static final double SWAYING_SHARE = 0.05;
+    private static final double RATE_TOLERANCE = 0.05;
 
     private GroupFindings() {}
 
@@ -47,12 +47,12 @@ final class GroupFindings {
             return null;
         }
         GroupRebalances rebalances = group.rebalances();
-        boolean isRestless =
+        boolean isUnstable =
                 rebalances != null
-                        && group.atMs() - rebalances.lastMs() <= RESTLESS_MS
+                        && group.atMs() - rebalances.lastMs() <= RECENT_REBALANCE_MS
                         && (rebalances.timeouts() >= TIMEOUTS_MIN
                                 || rebalances.count() >= REBALANCES_MIN);
-        if (rebalances != null && isRestless) {
+        if (rebalances != null && isUnstable) {
             return rebalances(group, description, rebalances);
         }
         if (group.members() == 0) {
@@ -104,12 +104,12 @@ final class GroupFindings {
                 };
         String count = times(rebalances.count());
         return finding(
-                Harm.GROUP_REBALANCES,
+                Impact.GROUP_REBALANCES,
                 group,
                 "group " + name + ": " + count + " rebalances",
                 "Group " + name + " is rebalancing repeatedly: " + count + " times",
                 rebalances.sinceMs(),
-                "Its consumers pause at each rebalance" + lagWords(group) + ".",
+                "Its consumers pause at each rebalance" + lagSuffix(group) + ".",
                 advice);
     }
 
@@ -121,14 +121,14 @@ final class GroupFindings {
     private static Finding withoutMembers(GroupEntry group) {
         String name = group.name();
         Double seconds = group.seconds();
-        boolean isIdle = group.isGivenUp() || seconds == null || seconds < LAG_S_MIN;
+        boolean isIdle = group.isAbandoned() || seconds == null || seconds < LAG_S_MIN;
         return finding(
-                isIdle ? Harm.GROUP_IDLE : Harm.GROUP_WITHOUT_MEMBERS,
+                isIdle ? Impact.GROUP_IDLE : Impact.GROUP_WITHOUT_MEMBERS,
                 group,
                 "group " + name + ": no consumers",
                 "Group " + name + " has no consumers",
                 group.emptySinceMs(),
-                records(group.records()) + " unconsumed" + lagWords(group) + ".",
+                records(group.records()) + " unconsumed" + lagSuffix(group) + ".",
                 isIdle
                         ? "Start its consumers, or delete the group if it is no longer needed."
                         : "Start its consumers.");
@@ -136,7 +136,8 @@ final class GroupFindings {
 
     private static Finding stuck(GroupEntry group, Description description, List<Lag> stuck) {
         String name = group.name();
-        Lag first = stuck.stream().min(Comparator.comparingLong(group::stillSinceMs)).orElseThrow();
+        Lag first =
+                stuck.stream().min(Comparator.comparingLong(group::stalledSinceMs)).orElseThrow();
         Member owner = description.owner(first.partition());
         String client = owner == null ? "its consumer" : owner.clientId();
         String partition =
@@ -145,14 +146,14 @@ final class GroupFindings {
                         + first.partition().partition()
                         + (stuck.size() > 1 ? " and " + (stuck.size() - 1) + " more" : "");
         return finding(
-                Harm.GROUP_STUCK,
+                Impact.GROUP_STUCK,
                 group,
                 "group " + name + " is stuck on " + partition,
                 "Group " + name + " is stuck on " + partition,
-                group.stillSinceMs(first),
+                group.stalledSinceMs(first),
                 records(stuck.stream().mapToLong(Lag::records).sum())
                         + " unconsumed there"
-                        + lagWords(group)
+                        + lagSuffix(group)
                         + ".",
                 "Consumer %s has stopped committing. Check its log and the record at offset %d."
                         .formatted(client, first.nextOffset()));
@@ -167,7 +168,7 @@ final class GroupFindings {
         String what = "Group " + name + " is " + lag + " behind";
         if (read == null || written == null) {
             return finding(
-                    Harm.GROUP_BEHIND,
+                    Impact.GROUP_BEHIND,
                     group,
                     brief,
                     what,
@@ -178,10 +179,10 @@ final class GroupFindings {
         String rates =
                 "It consumes %s records/s, and producers write %s records/s."
                         .formatted(rate(read), rate(written));
-        boolean catchesUp = read > written * (1 + SWAYING_SHARE);
-        boolean isSlower = read < written * (1 - SWAYING_SHARE);
+        boolean catchesUp = read > written * (1 + RATE_TOLERANCE);
+        boolean isSlower = read < written * (1 - RATE_TOLERANCE);
         return finding(
-                Harm.GROUP_BEHIND,
+                Impact.GROUP_BEHIND,
                 group,
                 brief,
                 what
@@ -198,7 +199,7 @@ final class GroupFindings {
     }
 
     private static Finding finding(
-            Harm harm,
+            Impact impact,
             GroupEntry group,
             String brief,
             String what,
@@ -206,8 +207,8 @@ final class GroupFindings {
             String effect,
             String advice) {
         return Finding.of(
-                harm,
-                "group/" + harm + "/" + group.name(),
+                impact,
+                "group/" + impact + "/" + group.name(),
                 brief,
                 what,
                 sinceMs,
@@ -216,7 +217,7 @@ final class GroupFindings {
                 Page.of("group", group.name()));
     }
 
-    private static String lagWords(GroupEntry group) {
+    private static String lagSuffix(GroupEntry group) {
         Double seconds = group.seconds();
         return seconds == null || seconds < 1
                 ? ""

@@ -4,10 +4,10 @@ import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.GroupDirectory;
-import io.taffrail.gateway.link.GroupDirectory.Standing;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.List;
@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupLookup {
 
-    private final GroupDirectory directory;
+    private final GroupAdmin directory;
     private final ClusterMetadata metadata;
     private final GroupLags lags;
     private final Clock clock;
     private final int readsMax;
 
     GroupLookup(
-            GroupDirectory directory,
+            GroupAdmin directory,
             ClusterMetadata metadata,
             GroupLags lags,
             Clock clock,
@@ -42,30 +42,33 @@ final class GroupLookup {
     /**
      * @param snapshot the last snapshot, or null
      */
-    CompletableFuture<Answer<GroupDetail>> detail(String name, @Nullable GroupSnapshot snapshot) {
+    CompletableFuture<CallResult<GroupDetail>> detail(
+            String name, @Nullable GroupSnapshot snapshot) {
         GroupEntry entry = snapshot == null ? null : snapshot.groups().get(name);
-        Answer<Standing> unknown =
-                Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "group " + name + " does not exist");
+        CallResult<GroupStatus> unknown =
+                CallResult.failure(
+                        ErrorCode.GROUP_ID_NOT_FOUND, "group " + name + " does not exist");
         return directory
-                .standings(List.of(name))
-                .thenCompose(answers ->
-                        answers.getOrDefault(name, unknown)
-                                .thenRequest(standing -> measure(standing, entry)));
+                .statuses(List.of(name))
+                .thenCompose(responses ->
+                        responses
+                                .getOrDefault(name, unknown)
+                                .thenRequest(status -> measure(status, entry)));
     }
 
-    private CompletableFuture<Answer<GroupDetail>> measure(
-            Standing standing, @Nullable GroupEntry entry) {
+    private CompletableFuture<CallResult<GroupDetail>> measure(
+            GroupStatus status, @Nullable GroupEntry entry) {
         var progress =
-                GroupProgress.of(standing.description(), standing.committed())
+                GroupProgress.of(status.description(), status.committed())
                         .withWholeTopics(metadata.image());
         return lags.of(List.of(progress), List.of(), readsMax)
                 .thenApplyAsync(round ->
-                        Answer.of(
+                        CallResult.of(
                                 GroupViewBuilder.detail(
-                                        standing.description(),
+                                        status.description(),
                                         round.groups().getOrDefault(progress.group(), List.of()),
                                         round.unavailable(progress, metadata.image()),
-                                        standing.committed(),
+                                        status.committed(),
                                         entry,
                                         clock.nowMs())));
     }

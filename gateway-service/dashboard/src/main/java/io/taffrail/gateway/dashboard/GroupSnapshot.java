@@ -1,11 +1,11 @@
 package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.ClusterViews.WorstLag;
-import io.taffrail.gateway.dashboard.TopicViews.TopicLag;
+import io.taffrail.gateway.dashboard.TopicPageViews.TopicLag;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupDirectory.Description;
-import io.taffrail.gateway.link.GroupDirectory.Listed;
-import io.taffrail.gateway.link.GroupDirectory.Standing;
+import io.taffrail.gateway.link.GroupAdmin.Description;
+import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
+import io.taffrail.gateway.link.GroupAdmin.Listed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.Comparator;
@@ -37,11 +37,12 @@ record GroupSnapshot(
 
     /**
      * A group.
+     *
      * @param description null if the coordinator did not respond or the group was not measured
      * @param isComplete whether the lags include every partition of the group
      * @param paces the progress rates of each partition
      * @param emptySinceMs when its last member left; null if it has members, or this gateway has
-     * never seen any
+     *     never seen any
      * @param rebalances null if its coordinator has recorded none
      */
     record GroupEntry(
@@ -49,13 +50,13 @@ record GroupSnapshot(
             @Nullable Description description,
             List<Lag> lags,
             boolean isComplete,
-            Map<TopicPartition, PartitionPace> paces,
+            Map<TopicPartition, PartitionRates> paces,
             @Nullable Long emptySinceMs,
             @Nullable GroupRebalances rebalances,
             long atMs) {
 
         /** A group without members for this long counts as abandoned. */
-        private static final long GIVEN_UP_S = 3_600;
+        private static final long ABANDONED_S = 3_600;
 
         static GroupEntry of(
                 Listed listed,
@@ -65,12 +66,12 @@ record GroupSnapshot(
                 @Nullable GroupEntry before,
                 @Nullable GroupRebalances rebalances,
                 long nowMs) {
-            Map<TopicPartition, PartitionPace> paces = new HashMap<>();
+            Map<TopicPartition, PartitionRates> paces = new HashMap<>();
             for (Lag lag : lags) {
-                PartitionPace known = before == null ? null : before.paces.get(lag.partition());
+                PartitionRates known = before == null ? null : before.paces.get(lag.partition());
                 boolean isAssigned =
                         description != null && description.owner(lag.partition()) != null;
-                paces.put(lag.partition(), PartitionPace.of(known, lag, isAssigned, nowMs));
+                paces.put(lag.partition(), PartitionRates.of(known, lag, isAssigned, nowMs));
             }
             return new GroupEntry(
                     listed,
@@ -108,20 +109,20 @@ record GroupSnapshot(
         }
 
         /** Whether records have waited without members for so long that the group seems unused. */
-        boolean isGivenUp() {
+        boolean isAbandoned() {
             if (members() > 0) {
                 return false;
             }
             Double lagS = seconds();
-            return (lagS == null || lagS >= GIVEN_UP_S)
-                    && (emptySinceMs == null || atMs - emptySinceMs >= GIVEN_UP_S * 1_000);
+            return (lagS == null || lagS >= ABANDONED_S)
+                    && (emptySinceMs == null || atMs - emptySinceMs >= ABANDONED_S * 1_000);
         }
 
         /**
          * Whether the partition is assigned to a member that has committed nothing for a minute.
          */
         boolean isStuck(Lag lag) {
-            PartitionPace pace = paces.get(lag.partition());
+            PartitionRates pace = paces.get(lag.partition());
             return pace != null
                     && pace.isStuck()
                     && pace.hasUnread()
@@ -131,7 +132,7 @@ record GroupSnapshot(
 
         /** Also true until the partition has been observed for long enough to decide. */
         boolean mayBeStuck(Lag lag) {
-            PartitionPace pace = paces.get(lag.partition());
+            PartitionRates pace = paces.get(lag.partition());
             return pace != null
                     && pace.readPerS() == 0
                     && pace.hasUnread()
@@ -139,23 +140,23 @@ record GroupSnapshot(
                     && description.owner(lag.partition()) != null;
         }
 
-        long stillSinceMs(Lag lag) {
-            PartitionPace pace = paces.get(lag.partition());
+        long stalledSinceMs(Lag lag) {
+            PartitionRates pace = paces.get(lag.partition());
             return pace == null ? atMs : pace.stillSinceMs();
         }
 
         /** The records consumed per second in all partitions; null if not measured yet. */
         @Nullable Double readPerS() {
-            return sum(PartitionPace::readPerS);
+            return sum(PartitionRates::readPerS);
         }
 
         /** The records produced to its partitions per second; null if not measured yet. */
         @Nullable Double writtenPerS() {
-            return sum(PartitionPace::writtenPerS);
+            return sum(PartitionRates::writtenPerS);
         }
 
-        private @Nullable Double sum(ToDoubleFunction<PartitionPace> rate) {
-            return paces.values().stream().anyMatch(PartitionPace::isMeasured)
+        private @Nullable Double sum(ToDoubleFunction<PartitionRates> rate) {
+            return paces.values().stream().anyMatch(PartitionRates::isMeasured)
                     ? Double.valueOf(paces.values().stream().mapToDouble(rate).sum())
                     : null;
         }
@@ -175,7 +176,7 @@ record GroupSnapshot(
     }
 
     private record GroupLag(
-            GroupEntry group, boolean isGivenUp, Lag lag, @Nullable Double seconds) {}
+            GroupEntry group, boolean isAbandoned, Lag lag, @Nullable Double seconds) {}
 
     /**
      * @param before the previous snapshot, for rates and durations; null for the first
@@ -183,7 +184,7 @@ record GroupSnapshot(
     static GroupSnapshot of(
             @Nullable GroupSnapshot before,
             List<Listed> listed,
-            Map<String, Standing> standings,
+            Map<String, GroupStatus> statuses,
             Map<String, List<Lag>> lags,
             Set<String> partlyMeasured,
             List<GroupRebalances> rebalances,
@@ -192,14 +193,14 @@ record GroupSnapshot(
         rebalances.forEach(each -> rebalancesOf.put(each.group(), each));
         Map<String, GroupEntry> groups = new TreeMap<>();
         for (Listed each : listed) {
-            Standing standing = standings.get(each.group());
+            GroupStatus status = statuses.get(each.group());
             groups.put(
                     each.group(),
                     GroupEntry.of(
                             each,
-                            standing == null ? null : standing.description(),
+                            status == null ? null : status.description(),
                             lags.getOrDefault(each.group(), List.of()),
-                            standing != null && !partlyMeasured.contains(each.group()),
+                            status != null && !partlyMeasured.contains(each.group()),
                             before == null ? null : before.groups.get(each.group()),
                             rebalancesOf.get(each.group()),
                             nowMs));
@@ -210,7 +211,7 @@ record GroupSnapshot(
                 groups.values().stream()
                         .flatMap(GroupSnapshot::lagging)
                         .sorted(
-                                Comparator.comparing(GroupLag::isGivenUp)
+                                Comparator.comparing(GroupLag::isAbandoned)
                                         .thenComparing(
                                                 GroupLag::seconds,
                                                 Comparator.nullsLast(Comparator.reverseOrder()))
@@ -230,10 +231,10 @@ record GroupSnapshot(
     }
 
     private static Stream<GroupLag> lagging(GroupEntry group) {
-        boolean isGivenUp = group.isGivenUp();
+        boolean isAbandoned = group.isAbandoned();
         return group.lags().stream()
                 .filter(lag -> lag.records() > 0)
-                .map(lag -> new GroupLag(group, isGivenUp, lag, lag.seconds(group.atMs())));
+                .map(lag -> new GroupLag(group, isAbandoned, lag, lag.seconds(group.atMs())));
     }
 
     private static WorstLag worst(GroupLag lagging) {

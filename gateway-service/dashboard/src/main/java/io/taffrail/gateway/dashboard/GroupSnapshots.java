@@ -2,11 +2,11 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.GroupDirectory;
-import io.taffrail.gateway.link.GroupDirectory.Listed;
-import io.taffrail.gateway.link.GroupDirectory.Standing;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
+import io.taffrail.gateway.link.GroupAdmin.Listed;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,16 +31,16 @@ final class GroupSnapshots {
     /** How long the last snapshot is used while coordinators do not respond. */
     private static final long STALE_MS_MAX = 30_000;
 
-    private final GroupDirectory directory;
+    private final GroupAdmin directory;
     private final ClusterMetadata metadata;
     private final GroupLags lags;
     private final Clock clock;
     private final int readsMax;
     private volatile @Nullable GroupSnapshot newest;
-    private @Nullable CompletableFuture<Answer<GroupSnapshot>> underWay;
+    private @Nullable CompletableFuture<CallResult<GroupSnapshot>> inProgress;
 
     GroupSnapshots(
-            GroupDirectory directory,
+            GroupAdmin directory,
             ClusterMetadata metadata,
             GroupLags lags,
             Clock clock,
@@ -61,44 +61,44 @@ final class GroupSnapshots {
      * The last snapshot if it is younger than an age, else a new one. Starts a new snapshot in the
      * background when the last one is no longer fresh.
      */
-    CompletableFuture<Answer<GroupSnapshot>> atOnce(long ageMs, long freshMs) {
-        CompletableFuture<Answer<GroupSnapshot>> fresh = notOlderThan(freshMs);
+    CompletableFuture<CallResult<GroupSnapshot>> cachedOrNew(long ageMs, long freshMs) {
+        CompletableFuture<CallResult<GroupSnapshot>> fresh = notOlderThan(freshMs);
         GroupSnapshot known = newest;
         boolean isGoodEnough = known != null && clock.nowMs() - known.atMs() <= ageMs;
         return known != null && isGoodEnough
-                ? CompletableFuture.completedFuture(Answer.of(known))
+                ? CompletableFuture.completedFuture(CallResult.of(known))
                 : fresh;
     }
 
     /** A snapshot of at most the given age. */
-    CompletableFuture<Answer<GroupSnapshot>> notOlderThan(long ageMs) {
+    CompletableFuture<CallResult<GroupSnapshot>> notOlderThan(long ageMs) {
         GroupSnapshot known = newest;
         if (known != null && clock.nowMs() - known.atMs() <= ageMs) {
-            return CompletableFuture.completedFuture(Answer.of(known));
+            return CompletableFuture.completedFuture(CallResult.of(known));
         }
-        CompletableFuture<Answer<GroupSnapshot>> round;
+        CompletableFuture<CallResult<GroupSnapshot>> round;
         synchronized (this) {
-            if (underWay != null) {
-                return underWay;
+            if (inProgress != null) {
+                return inProgress;
             }
             round = new CompletableFuture<>();
-            underWay = round;
+            inProgress = round;
         }
-        begin().whenComplete((answer, failure) -> {
+        begin().whenComplete((response, failure) -> {
             synchronized (this) {
-                underWay = null;
+                inProgress = null;
             }
             if (failure != null) {
                 round.completeExceptionally(failure);
             } else {
-                round.complete(orEarlier(answer));
+                round.complete(orEarlier(response));
             }
         });
         return round;
     }
 
     /** Turns an exception into a failed future, so that the round completes. */
-    private CompletableFuture<Answer<GroupSnapshot>> begin() {
+    private CompletableFuture<CallResult<GroupSnapshot>> begin() {
         try {
             return measure();
         } catch (RuntimeException failure) {
@@ -106,21 +106,21 @@ final class GroupSnapshots {
         }
     }
 
-    private Answer<GroupSnapshot> orEarlier(Answer<GroupSnapshot> answer) {
+    private CallResult<GroupSnapshot> orEarlier(CallResult<GroupSnapshot> response) {
         GroupSnapshot known = newest;
-        if (answer instanceof Answer.Given<GroupSnapshot> given) {
+        if (response instanceof CallResult.Success<GroupSnapshot> given) {
             newest = given.value();
-            return answer;
+            return response;
         }
         boolean isStillGood = known != null && clock.nowMs() - known.atMs() <= STALE_MS_MAX;
-        return known != null && isStillGood ? Answer.of(known) : answer;
+        return known != null && isStillGood ? CallResult.of(known) : response;
     }
 
-    private CompletableFuture<Answer<GroupSnapshot>> measure() {
+    private CompletableFuture<CallResult<GroupSnapshot>> measure() {
         return directory
                 .list()
-                .thenCompose(answer ->
-                        answer.thenRequest(listed -> measure(listed).thenApply(Answer::of)));
+                .thenCompose(response ->
+                        response.thenRequest(listed -> measure(listed).thenApply(CallResult::of)));
     }
 
     private CompletableFuture<GroupSnapshot> measure(List<Listed> listed) {
@@ -131,22 +131,21 @@ final class GroupSnapshots {
                         .map(Listed::group)
                         .toList();
         return directory
-                .standings(names)
-                .thenComposeAsync(answers -> {
-                    Map<String, Standing> standings = new HashMap<>();
-                    answers.forEach((name, answer) -> {
-                        if (answer instanceof Answer.Given<Standing> given) {
-                            standings.put(name, given.value());
+                .statuses(names)
+                .thenComposeAsync(responses -> {
+                    Map<String, GroupStatus> statuses = new HashMap<>();
+                    responses.forEach((name, response) -> {
+                        if (response instanceof CallResult.Success<GroupStatus> given) {
+                            statuses.put(name, given.value());
                         }
                     });
                     List<GroupProgress> progress = new ArrayList<>();
-                    standings
-                            .values()
-                            .forEach(standing ->
+                    statuses.values()
+                            .forEach(status ->
                                     progress.add(
                                             GroupProgress.of(
-                                                            standing.description(),
-                                                            standing.committed())
+                                                            status.description(),
+                                                            status.committed())
                                                     .withWholeTopics(metadata.image())));
                     return lags.of(progress, List.of(), readsMax)
                             // Runs off the connection's thread, because there may be many groups.
@@ -156,7 +155,7 @@ final class GroupSnapshots {
                                             GroupSnapshot.of(
                                                     newest,
                                                     listed,
-                                                    standings,
+                                                    statuses,
                                                     round.groups(),
                                                     round.partlyMeasured(
                                                             progress, metadata.image()),

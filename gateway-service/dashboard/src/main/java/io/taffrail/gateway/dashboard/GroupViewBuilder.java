@@ -7,8 +7,8 @@ import io.taffrail.gateway.dashboard.GroupViews.GroupPage;
 import io.taffrail.gateway.dashboard.GroupViews.Member;
 import io.taffrail.gateway.dashboard.GroupViews.Position;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupDirectory;
-import io.taffrail.gateway.link.GroupDirectory.Description;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.GroupAdmin.Description;
 import io.taffrail.gateway.link.TopicPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,18 +25,18 @@ final class GroupViewBuilder {
 
     private GroupViewBuilder() {}
 
-    static GroupPage page(GroupSnapshot snapshot, Channel.Groups asked) {
-        Pages.Cut<GroupEntry> cut =
-                Pages.of(
+    static GroupPage page(GroupSnapshot snapshot, Channel.Groups channel) {
+        ViewPaging.Slice<GroupEntry> page =
+                ViewPaging.of(
                         snapshot.groups().values().stream(),
                         GroupEntry::name,
-                        asked.q(),
-                        order(asked.sort()),
-                        asked.isDescending(),
-                        asked.offset(),
-                        asked.limit());
+                        channel.q(),
+                        order(channel.sort()),
+                        channel.isDescending(),
+                        channel.offset(),
+                        channel.limit());
         return new GroupPage(
-                cut.total(), cut.items().stream().map(GroupViewBuilder::group).toList());
+                page.total(), page.items().stream().map(GroupViewBuilder::group).toList());
     }
 
     private static Comparator<GroupEntry> order(Channel.GroupSort sort) {
@@ -74,7 +74,7 @@ final class GroupViewBuilder {
     /**
      * @param unavailable the group's partitions whose lag is unknown
      * @param entry the group in the last snapshot, which has its rates and durations; null without
-     * one
+     *     one
      * @param nowMs when the lags were measured
      */
     static GroupDetail detail(
@@ -87,7 +87,7 @@ final class GroupViewBuilder {
         Finding finding = entry == null ? null : GroupFindings.of(entry);
         Map<TopicPartition, String> owners = new HashMap<>();
         Map<String, Member> members = new TreeMap<>();
-        for (GroupDirectory.Member member : group.members()) {
+        for (GroupAdmin.Member member : group.members()) {
             Map<String, List<Integer>> assigned = new TreeMap<>();
             for (TopicPartition partition : member.assigned()) {
                 owners.put(partition, member.id());
@@ -147,6 +147,6 @@ final class GroupViewBuilder {
                 Long.toString(lag.records()),
                 Rounding.tenths(lag.seconds(nowMs)),
                 member,
-                entry != null && isStuck ? entry.stillSinceMs(lag) : null);
+                entry != null && isStuck ? entry.stalledSinceMs(lag) : null);
     }
 }

@@ -38,10 +38,10 @@ public final class GroupViews {
      * @param assignor empty without one
      * @param standing why the group is lagging, or its other problem; null while it keeps up
      * @param readPerS the records consumed per second, from its committed offsets of the last 30
-     * seconds; null if not measured yet
+     *     seconds; null if not measured yet
      * @param writtenPerS the records produced to its partitions per second
      * @param measured false if the last snapshot did not measure the group, so that its status and
-     * rates are unknown
+     *     rates are unknown
      * @param complete false if a partition is unavailable
      * @param hasHiddenTopics whether partitions that the caller may not describe are omitted
      */
@@ -73,12 +73,13 @@ public final class GroupViews {
 
     /**
      * The group's offset and lag in a partition.
+     *
      * @param committed the committed offset, or null
      * @param start null while the partition is unavailable; likewise {@code end} and {@code
-     * records}
+     *     records}
      * @param member the member that the partition is assigned to, or null
      * @param stuckSinceMs since when that member has committed nothing although there are records
-     * to read; null while it makes progress
+     *     to read; null while it makes progress
      */
     public record Position(
             String topic,

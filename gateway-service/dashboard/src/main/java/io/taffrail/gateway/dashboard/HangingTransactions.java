@@ -1,14 +1,14 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.link.TransactionDirectory.Description;
+import io.taffrail.gateway.link.TransactionDirectory.Filter;
 import io.taffrail.gateway.link.TransactionDirectory.Listed;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
-import io.taffrail.gateway.link.TransactionDirectory.Wanted;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,8 +33,8 @@ final class HangingTransactions {
 
     private static final long AGE_MS_MAX = 5_000;
 
-    private static final Wanted ENDING =
-            new Wanted(List.of("PrepareCommit", "PrepareAbort"), List.of(), -1, "");
+    private static final Filter ENDING =
+            new Filter(List.of("PrepareCommit", "PrepareAbort"), List.of(), -1, "");
 
     private record Candidate(TopicPartition partition, Open open) {}
 
@@ -75,7 +75,7 @@ final class HangingTransactions {
         return directory
                 .list(ENDING)
                 .thenCompose(response ->
-                        response instanceof Answer.Given<List<Listed>>(var ending)
+                        response instanceof CallResult.Success<List<Listed>>(var ending)
                                 ? directory
                                         .describe(ending.stream().map(Listed::id).toList())
                                         .thenAccept(all -> blocked = blockedAmong(all.values()))
@@ -83,10 +83,10 @@ final class HangingTransactions {
     }
 
     /** One finding, which names the oldest. */
-    private List<Finding> blockedAmong(Collection<Answer<Description>> responses) {
+    private List<Finding> blockedAmong(Collection<CallResult<Description>> responses) {
         List<Description> found = new ArrayList<>();
-        for (Answer<Description> response : responses) {
-            if (response instanceof Answer.Given<Description>(var each)
+        for (CallResult<Description> response : responses) {
+            if (response instanceof CallResult.Success<Description>(var each)
                     && ENDING.states().contains(each.state())
                     && each.partitions().stream().anyMatch(isUnwritable)) {
                 found.add(each);
@@ -111,7 +111,7 @@ final class HangingTransactions {
                                 others == 0 ? "" : " (and " + others + " more)",
                                 partition);
         return Finding.of(
-                Harm.TRANSACTION_HANGS,
+                Impact.TRANSACTION_HANGS,
                 "transactions/blocked",
                 "a " + what,
                 "A " + what,
@@ -125,10 +125,10 @@ final class HangingTransactions {
         long idleSinceMs = clock.nowMs() - TransactionViewBuilder.HANGS_AFTER_MS;
         return directory
                 .openIn(partitions)
-                .thenApply(answers -> {
+                .thenApply(responses -> {
                     Set<Candidate> idle = new HashSet<>();
-                    answers.forEach((partition, answer) -> {
-                        if (answer instanceof Answer.Given<List<Open>>(var all)) {
+                    responses.forEach((partition, response) -> {
+                        if (response instanceof CallResult.Success<List<Open>>(var all)) {
                             all.stream()
                                     .filter(open -> open.lastMs() <= idleSinceMs)
                                     .forEach(open -> idle.add(new Candidate(partition, open)));
@@ -144,9 +144,9 @@ final class HangingTransactions {
             return CompletableFuture.completedFuture(null);
         }
         return directory
-                .list(Wanted.openOf(idle.stream().map(each -> each.open().producerId()).toList()))
-                .thenCompose(answer -> {
-                    if (!(answer instanceof Answer.Given<List<Listed>>(var listed))) {
+                .list(Filter.openOf(idle.stream().map(each -> each.open().producerId()).toList()))
+                .thenCompose(response -> {
+                    if (!(response instanceof CallResult.Success<List<Listed>>(var listed))) {
                         return CompletableFuture.completedFuture(null);
                     }
                     Set<Long> known = new HashSet<>();
@@ -179,7 +179,7 @@ final class HangingTransactions {
                                 others == 0 ? "" : " (and " + others + " more)");
         String command = "taffrail transaction list --topic " + partition.topic();
         return Finding.of(
-                Harm.TRANSACTION_HANGS,
+                Impact.TRANSACTION_HANGS,
                 "transactions/hanging",
                 "a " + where + ": run `" + command + "`",
                 "A " + where,

@@ -4,7 +4,7 @@ import io.taffrail.gateway.dashboard.ClusterFindings.Facts;
 import io.taffrail.gateway.dashboard.ClusterViews.Counts;
 import io.taffrail.gateway.dashboard.ClusterViews.Health;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
-import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class HealthReport {
         return Stream.of(ClusterFindings.of(facts), GroupFindings.of(groups), transactions)
                 .flatMap(List::stream)
                 .sorted(
-                        Comparator.comparing(Finding::harm)
+                        Comparator.comparing(Finding::impact)
                                 .thenComparing(finding -> finding.problem().what()))
                 .toList();
     }
@@ -41,7 +41,7 @@ final class HealthReport {
                 HealthSentences.of(
                         counts,
                         List.copyOf(facts.down()),
-                        List.copyOf(facts.silent()),
+                        List.copyOf(facts.unresponsive()),
                         facts.quorum() != null && facts.quorum().hasLeader(),
                         facts.disks(),
                         facts.largestTopics(),
@@ -57,8 +57,8 @@ final class HealthReport {
         List<Problem> details = new ArrayList<>();
         int groups = 0;
         for (Finding finding : findings) {
-            boolean isOfGroup = finding.harm().compareTo(Harm.QUEUE_LAG) >= 0;
-            groups += isOfGroup && finding.needsAttention() ? 1 : 0;
+            boolean isGroupProblem = finding.impact().compareTo(Impact.QUEUE_LAG) >= 0;
+            groups += isGroupProblem && finding.needsAttention() ? 1 : 0;
             if (finding.needsAttention() && groups <= GROUPS_MAX) {
                 details.add(finding.since(times.sinceMs(finding.key())));
             }
@@ -67,7 +67,7 @@ final class HealthReport {
         if (more > 0) {
             details.add(
                     Finding.of(
-                                    Harm.GROUP_BEHIND,
+                                    Impact.GROUP_BEHIND,
                                     "groups",
                                     "",
                                     more

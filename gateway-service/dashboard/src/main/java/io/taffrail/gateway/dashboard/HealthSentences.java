@@ -132,11 +132,11 @@ final class HealthSentences {
         int groups = 0;
         int idle = 0;
         for (Finding finding : others) {
-            boolean isBad = finding.harm().level.equals("bad");
+            boolean isBad = finding.impact().level.equals("bad");
             if (isBad) {
                 bad.add(finding.brief());
-            } else if (finding.harm() != Finding.Harm.NOT_COMPACTED
-                    && finding.harm().compareTo(Finding.Harm.CONNECTOR_FAILED) <= 0) {
+            } else if (finding.impact() != Finding.Impact.NOT_COMPACTED
+                    && finding.impact().compareTo(Finding.Impact.CONNECTOR_FAILED) <= 0) {
                 warn.add(finding.brief());
             } else if (!finding.needsAttention()) {
                 idle++;

@@ -15,17 +15,18 @@ import java.util.TreeMap;
 /**
  * Counts derived from a metadata image in one pass over all partitions, and cached until the image
  * changes.
+ *
  * @param troubled topics with offline or under-replicated partitions
  * @param leaders the number of partitions that each broker leads
  * @param replicas the number of replicas on each broker
  * @param coordinated the number of {@code __consumer_offsets} partitions that each gateway
- * coordinates
+ *     coordinates
  * @param topics excluding internal topics
  * @param withoutLeader the offline partitions, with all of their replicas
  * @param belowMinimum the partitions below {@code min.insync.replicas}, with their out-of-sync
- * replicas
+ *     replicas
  * @param missing for each broker, the number of online partitions on which its replica is out of
- * sync
+ *     sync
  */
 record ImageTally(
         MetadataImage image,
@@ -38,8 +39,8 @@ record ImageTally(
         Map<Integer, Integer> leaders,
         Map<Integer, Integer> replicas,
         Map<Integer, Integer> coordinated,
-        Shortfall withoutLeader,
-        Shortfall belowMinimum,
+        AffectedPartitions withoutLeader,
+        AffectedPartitions belowMinimum,
         Map<Integer, Integer> missing) {
 
     /** How many partitions of a topic are offline or under-replicated. */
@@ -92,8 +93,8 @@ record ImageTally(
         final Map<Integer, Integer> leaders = new HashMap<>();
         final Map<Integer, Integer> replicas = new HashMap<>();
         final Map<Integer, Integer> coordinated = new HashMap<>();
-        final Shortfall withoutLeader = new Shortfall();
-        final Shortfall belowMinimum = new Shortfall();
+        final AffectedPartitions withoutLeader = new AffectedPartitions();
+        final AffectedPartitions belowMinimum = new AffectedPartitions();
         final Map<Integer, Integer> missing = new TreeMap<>();
         int topics;
         int partitions;
@@ -119,7 +120,7 @@ record ImageTally(
                 }
                 if (partition.isr().size() < partition.replicationFactor()) {
                     underReplicatedHere++;
-                    countLacking(topic, partition);
+                    countOutOfSync(topic, partition);
                 }
                 if (isCoordinated && partition.hasCoordinator()) {
                     coordinated.merge(partition.coordinator(), 1, Integer::sum);
@@ -134,7 +135,7 @@ record ImageTally(
             }
         }
 
-        private void countLacking(TopicImage topic, PartitionImage partition) {
+        private void countOutOfSync(TopicImage topic, PartitionImage partition) {
             List<Integer> lacking =
                     partition.replicas().stream()
                             .filter(id -> !partition.isr().contains(id))

@@ -17,26 +17,26 @@ public final class MergePatch {
     /** Null when the documents are equal. */
     public static @Nullable ObjectNode between(JsonNode before, JsonNode after) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        for (Map.Entry<String, JsonNode> member : after.properties()) {
-            JsonNode then = before.get(member.getKey());
-            JsonNode now = member.getValue();
+        for (Map.Entry<String, JsonNode> field : after.properties()) {
+            JsonNode then = before.get(field.getKey());
+            JsonNode now = field.getValue();
             boolean wasThere = then != null && !then.isNull();
             if (now.isNull()) {
                 if (wasThere) {
-                    patch.putNull(member.getKey());
+                    patch.putNull(field.getKey());
                 }
             } else if (then != null && then.isObject() && now.isObject()) {
                 ObjectNode inner = between(then, now);
                 if (inner != null) {
-                    patch.set(member.getKey(), inner);
+                    patch.set(field.getKey(), inner);
                 }
             } else if (!now.equals(then)) {
-                patch.set(member.getKey(), now);
+                patch.set(field.getKey(), now);
             }
         }
-        for (Map.Entry<String, JsonNode> member : before.properties()) {
-            if (!member.getValue().isNull() && !after.has(member.getKey())) {
-                patch.putNull(member.getKey());
+        for (Map.Entry<String, JsonNode> field : before.properties()) {
+            if (!field.getValue().isNull() && !after.has(field.getKey())) {
+                patch.putNull(field.getKey());
             }
         }
         return patch.isEmpty() ? null : patch;

@@ -26,10 +26,12 @@ public final class OpenListeners {
     /**
      * The addresses that the listeners of this process are bound to. They may differ from the
      * advertised ones.
+     *
      * @param nodeId this gateway's id
-     * @param strangers which listeners accept unauthenticated clients
+     * @param anonymousAccess which listeners accept unauthenticated clients
      */
-    public record Bound(int nodeId, String httpHost, String kafkaHost, Strangers strangers) {
+    public record Bound(
+            int nodeId, String httpHost, String kafkaHost, AnonymousAccess anonymousAccess) {
 
         private String hostOf(Endpoint endpoint) {
             return switch (endpoint.listener()) {
@@ -43,7 +45,7 @@ public final class OpenListeners {
     /** Describes each open listener, such as {@code gateway 1000: HTTP at 0.0.0.0:8080}. */
     static List<String> of(MetadataImage image, Map<Integer, Controller> controllers, Bound own) {
         List<String> open = new ArrayList<>();
-        if (own.strangers().getInAmongControllers()) {
+        if (own.anonymousAccess().isAllowedOnQuorum()) {
             controllers.forEach((id, controller) -> {
                 String host = controller.host();
                 if (host != null && NetworkWarning.isOpen(host)) {
@@ -52,7 +54,7 @@ public final class OpenListeners {
             });
         }
         AccessRules ofOthers = AccessConfigs.rules(image, Map.of());
-        AccessRules ofGateway = AccessConfigs.rules(image, own.strangers().settings());
+        AccessRules ofGateway = AccessConfigs.rules(image, own.anonymousAccess().settings());
         List<NodeImage> nodes = new ArrayList<>(image.nodes());
         nodes.sort(Comparator.comparingInt(NodeImage::id));
         for (NodeImage node : nodes) {
@@ -62,8 +64,9 @@ public final class OpenListeners {
                 String host = isOwn ? own.hostOf(endpoint) : endpoint.host();
                 boolean isOpen =
                         NetworkWarning.isOpen(host)
-                                && own.strangers()
-                                        .getIn(endpoint.listener(), isOwn ? ofGateway : ofOthers);
+                                && own.anonymousAccess()
+                                        .isAllowedOn(
+                                                endpoint.listener(), isOwn ? ofGateway : ofOthers);
                 if (isOpen) {
                     open.add(
                             name

@@ -3,7 +3,7 @@ package io.taffrail.gateway.dashboard;
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -29,7 +29,7 @@ public final class QueueAlerts {
     private record Check(
             WorkQueue.Listed queue,
             long thresholdMs,
-            CompletableFuture<Answer<List<QueueResult>>> counts) {}
+            CompletableFuture<CallResult<List<QueueResult>>> counts) {}
 
     private final WorkQueue.Directory queues;
     private final Access access;
@@ -68,7 +68,7 @@ public final class QueueAlerts {
             return new Observation(present, _ -> true);
         }
         if (!(queues.list(access).join()
-                instanceof Answer.Given<List<WorkQueue.Listed>>(var all))) {
+                instanceof CallResult.Success<List<WorkQueue.Listed>>(var all))) {
             return UNKNOWN;
         }
         // Sent concurrently, because each request for an offline partition takes seconds.
@@ -96,9 +96,9 @@ public final class QueueAlerts {
     private boolean check(
             WorkQueue.Listed queue,
             long thresholdMs,
-            Answer<List<QueueResult>> response,
+            CallResult<List<QueueResult>> response,
             List<Alert> present) {
-        if (!(response instanceof Answer.Given<List<QueueResult>>(var partitions))) {
+        if (!(response instanceof CallResult.Success<List<QueueResult>>(var partitions))) {
             return false;
         }
         boolean isComplete = true;

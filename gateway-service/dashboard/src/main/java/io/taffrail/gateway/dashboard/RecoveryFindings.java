@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.kernel.metadata.LogReport.Condition;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  */
 final class RecoveryFindings {
 
-    private final Shortfall awaitingBrokers = new Shortfall();
-    private final Shortfall awaitingEligible = new Shortfall();
-    private final Shortfall diverged = new Shortfall();
-    private final Shortfall awaitingElection = new Shortfall();
+    private final AffectedPartitions awaitingBrokers = new AffectedPartitions();
+    private final AffectedPartitions awaitingEligible = new AffectedPartitions();
+    private final AffectedPartitions diverged = new AffectedPartitions();
+    private final AffectedPartitions awaitingElection = new AffectedPartitions();
 
     RecoveryFindings(MetadataImage image) {
         for (RecoveryImage.Key key : image.recovery().reported()) {
@@ -121,25 +121,26 @@ final class RecoveryFindings {
         return found;
     }
 
-    private static String brokers(Shortfall awaiting) {
+    private static String brokers(AffectedPartitions awaiting) {
         return (awaiting.brokers().size() == 1 ? "broker " : "brokers ")
                 + awaiting.brokers().stream()
                         .map(String::valueOf)
                         .collect(Collectors.joining(", "));
     }
 
-    private static Finding offline(String key, Shortfall partitions, String why, String advice) {
+    private static Finding offline(
+            String key, AffectedPartitions partitions, String why, String advice) {
         return Finding.of(
-                Harm.PARTITIONS_OFFLINE,
+                Impact.PARTITIONS_OFFLINE,
                 key,
-                partitions.inWords() + ": " + why + " (docs/guides/recovery.md)",
+                partitions.describe() + ": " + why + " (docs/guides/recovery.md)",
                 partitions.partitions() == 1
-                        ? "Partition " + partitions.inWords() + " is offline"
-                        : "Partitions " + partitions.inWords() + " are offline",
+                        ? "Partition " + partitions.describe() + " is offline"
+                        : "Partitions " + partitions.describe() + " are offline",
                 null,
                 "Reads and writes fail: " + why + ".",
                 advice + " See docs/guides/recovery.md.",
-                partitions.isOfOneTopic()
+                partitions.hasSingleTopic()
                         ? Page.of("topic", partitions.firstTopic())
                         : Page.of("topics"));
     }
@@ -154,7 +155,7 @@ final class RecoveryFindings {
                 String has = broker + " has " + count + (count == 1 ? " stray log" : " stray logs");
                 found.add(
                         Finding.of(
-                                Harm.STRAY_LOGS,
+                                Impact.STRAY_LOGS,
                                 "strays/" + broker,
                                 "broker " + has + ": run `taffrail stray list`",
                                 "Broker " + has,

@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.ClusterViews.Rates;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
-import io.taffrail.gateway.dashboard.series.SeriesBook;
+import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
 import io.taffrail.gateway.lag.Lag;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,9 +15,9 @@ final class SeriesRecorder {
     /** Lags from an older snapshot are not recorded. */
     private static final long GROUPS_AGE_MS_MAX = 15_000;
 
-    private final SeriesBook book;
+    private final TimeSeriesStore book;
 
-    SeriesRecorder(SeriesBook book) {
+    SeriesRecorder(TimeSeriesStore book) {
         this.book = book;
     }
 
@@ -83,7 +83,7 @@ final class SeriesRecorder {
                 book.offer(name + "lag_records", group.records(), isActive, true);
                 if (seconds != null) {
                     book.offer(name + "lag_seconds", seconds, isActive, true);
-                    worst = group.isGivenUp() ? worst : Math.max(worst, seconds);
+                    worst = group.isAbandoned() ? worst : Math.max(worst, seconds);
                 }
             }
         }
@@ -93,14 +93,14 @@ final class SeriesRecorder {
     }
 
     /** The series for a request without names: those of the cluster and its brokers. */
-    static List<String> ofTheCluster(Collection<String> names) {
-        List<String> ofTheCluster = new ArrayList<>();
+    static List<String> clusterSeries(Collection<String> names) {
+        List<String> clusterSeries = new ArrayList<>();
         for (String name : names) {
-            boolean isOfOne = name.startsWith("topic/") || name.startsWith("group/");
-            if (!isOfOne) {
-                ofTheCluster.add(name);
+            boolean isTopicOrGroup = name.startsWith("topic/") || name.startsWith("group/");
+            if (!isTopicOrGroup) {
+                clusterSeries.add(name);
             }
         }
-        return ofTheCluster;
+        return clusterSeries;
     }
 }

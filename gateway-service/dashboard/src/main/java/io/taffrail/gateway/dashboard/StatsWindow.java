@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's statistics of the last minute. Immutable.
+ *
  * @param samples the samples since the broker's last start, oldest first; at least one
  * @param atMs when this gateway received the newest
  */

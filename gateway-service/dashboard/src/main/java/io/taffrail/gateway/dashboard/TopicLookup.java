@@ -1,10 +1,10 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.dashboard.TopicViews.TopicDetail;
+import io.taffrail.gateway.dashboard.TopicPageViews.TopicDetail;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.gateway.lag.LogBounds;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.CompactedLogs;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
@@ -40,12 +40,12 @@ final class TopicLookup {
         this.partitionsMax = partitionsMax;
     }
 
-    CompletableFuture<Answer<TopicDetail>> detail(
+    CompletableFuture<CallResult<TopicDetail>> detail(
             String name, TopicViewBuilder views, @Nullable GroupSnapshot groups, Access access) {
         TopicImage topic = views.tally().image().topic(name);
         if (topic == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
         }
@@ -58,7 +58,7 @@ final class TopicLookup {
                 .thenCombineAsync(
                         CompactedLogs.of(probe, topic, views.configs()),
                         (leaders, compacted) ->
-                                Answer.of(
+                                CallResult.of(
                                         views.detail(
                                                 topic,
                                                 number ->
@@ -99,12 +99,12 @@ final class TopicLookup {
                 CompletableFuture.completedFuture(new HashMap<>());
         for (int broker : leaders) {
             BrokerSample known = polls.of(broker);
-            long stamp = known == null ? BrokerCounters.NOTHING : known.counters().stamp();
+            long stamp = known == null ? BrokerCounters.NO_STAMP : known.counters().stamp();
             all =
                     all.thenCombine(
                             probe.counters(broker, stamp, topic.name()),
-                            (found, answer) -> {
-                                if (answer instanceof Answer.Given<BrokerCounters> given) {
+                            (found, response) -> {
+                                if (response instanceof CallResult.Success<BrokerCounters> given) {
                                     given.value().partitions().stream()
                                             .filter(Replica::isLeader)
                                             .forEach(each -> found.put(each.partition(), each));

@@ -2,14 +2,14 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.BrokerSample.TopicSample;
 import io.taffrail.gateway.dashboard.ImageTally.Trouble;
-import io.taffrail.gateway.dashboard.TopicViews.Compaction;
-import io.taffrail.gateway.dashboard.TopicViews.Partition;
-import io.taffrail.gateway.dashboard.TopicViews.Reader;
-import io.taffrail.gateway.dashboard.TopicViews.ReplicaLag;
-import io.taffrail.gateway.dashboard.TopicViews.Topic;
-import io.taffrail.gateway.dashboard.TopicViews.TopicDetail;
-import io.taffrail.gateway.dashboard.TopicViews.TopicLag;
-import io.taffrail.gateway.dashboard.TopicViews.TopicPage;
+import io.taffrail.gateway.dashboard.TopicPageViews.Compaction;
+import io.taffrail.gateway.dashboard.TopicPageViews.Partition;
+import io.taffrail.gateway.dashboard.TopicPageViews.Reader;
+import io.taffrail.gateway.dashboard.TopicPageViews.ReplicaLag;
+import io.taffrail.gateway.dashboard.TopicPageViews.Topic;
+import io.taffrail.gateway.dashboard.TopicPageViews.TopicDetail;
+import io.taffrail.gateway.dashboard.TopicPageViews.TopicLag;
+import io.taffrail.gateway.dashboard.TopicPageViews.TopicPage;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -42,20 +42,21 @@ record TopicViewBuilder(
     private static final long UNLIMITED = -1;
 
     /** A page of the topics that the caller may describe. */
-    TopicPage page(Channel.Topics asked, Access access) {
+    TopicPage page(Channel.Topics channel, Access access) {
         // Settings are looked up only for the topics of the page, not for all that are sorted.
-        Pages.Cut<TopicImage> cut =
-                Pages.of(
+        ViewPaging.Slice<TopicImage> page =
+                ViewPaging.of(
                         tally.image().topics().stream()
-                                .filter(topic -> asked.internal() || !topic.internal())
-                                .filter(topic -> ViewRights.mayKnowTopic(access, topic.name())),
+                                .filter(topic -> channel.internal() || !topic.internal())
+                                .filter(topic ->
+                                        ViewPermissions.mayDescribeTopic(access, topic.name())),
                         TopicImage::name,
-                        asked.q(),
-                        order(asked.sort()),
-                        asked.isDescending(),
-                        asked.offset(),
-                        asked.limit());
-        return new TopicPage(cut.total(), cut.items().stream().map(this::topic).toList());
+                        channel.q(),
+                        order(channel.sort()),
+                        channel.isDescending(),
+                        channel.offset(),
+                        channel.limit());
+        return new TopicPage(page.total(), page.items().stream().map(this::topic).toList());
     }
 
     private Comparator<TopicImage> order(Channel.TopicSort sort) {
@@ -113,7 +114,7 @@ record TopicViewBuilder(
      * @param starts the start offset of a partition, or null if unknown; likewise {@code ends}
      * @param led the state that each partition's leader reported, for open logs
      * @param compacted the compaction status that each partition's leader reported, for a compacted
-     * topic
+     *     topic
      * @param readers the lags of each group in this topic
      */
     TopicDetail detail(
@@ -158,7 +159,7 @@ record TopicViewBuilder(
                 partitions,
                 groupViews,
                 groups.isComplete() && tally.trouble(topic.name()).offline() == 0,
-                ViewRights.allowed(access, topic.name()));
+                ViewPermissions.allowed(access, topic.name()));
     }
 
     private static Reader reader(

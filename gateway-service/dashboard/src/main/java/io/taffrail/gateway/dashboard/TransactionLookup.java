@@ -2,15 +2,15 @@ package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.dashboard.TransactionViews.TransactionPage;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.link.TransactionDirectory.Description;
+import io.taffrail.gateway.link.TransactionDirectory.Filter;
 import io.taffrail.gateway.link.TransactionDirectory.Listed;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
-import io.taffrail.gateway.link.TransactionDirectory.Wanted;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,22 +54,23 @@ final class TransactionLookup {
     /**
      * @param groups the last snapshot, or null
      */
-    CompletableFuture<Answer<TransactionPage>> page(@Nullable GroupSnapshot groups) {
+    CompletableFuture<CallResult<TransactionPage>> page(@Nullable GroupSnapshot groups) {
         return directory
-                .list(Wanted.OPEN)
-                .thenCompose(answer -> answer.thenRequest(listed -> describe(listed, groups)));
+                .list(Filter.OPEN)
+                .thenCompose(response -> response.thenRequest(listed -> describe(listed, groups)));
     }
 
-    private CompletableFuture<Answer<TransactionPage>> describe(
+    private CompletableFuture<CallResult<TransactionPage>> describe(
             List<Listed> listed, @Nullable GroupSnapshot groups) {
         return directory
                 .describe(listed.stream().limit(DESCRIBED_MAX).map(Listed::id).toList())
-                .thenCompose(answers -> {
+                .thenCompose(responses -> {
                     List<Description> known = new ArrayList<>();
-                    answers.values()
-                            .forEach(answer -> {
+                    responses
+                            .values()
+                            .forEach(response -> {
                                 // It may have ended meanwhile.
-                                if (answer instanceof Answer.Given<Description>(var each)
+                                if (response instanceof CallResult.Success<Description>(var each)
                                         && each.isOpen()) {
                                     known.add(each);
                                 }
@@ -107,9 +108,10 @@ final class TransactionLookup {
                                 .thenApply(ends -> {
                                     Map<TopicPartition, Long> heldBack = new HashMap<>();
                                     stable.forEach((partition, from) -> {
-                                        if (from instanceof Answer.Given<Long>(Long start)
+                                        if (from instanceof CallResult.Success<Long>(Long start)
                                                 && ends.get(partition)
-                                                        instanceof Answer.Given<Long>(Long end)) {
+                                                        instanceof
+                                                        CallResult.Success<Long>(Long end)) {
                                             heldBack.put(partition, Math.max(0, end - start));
                                         }
                                     });
@@ -117,24 +119,24 @@ final class TransactionLookup {
                                 }));
     }
 
-    private CompletableFuture<Answer<TransactionPage>> page(
+    private CompletableFuture<CallResult<TransactionPage>> page(
             List<Description> known, Map<TopicPartition, Long> heldBack) {
-        Set<TopicPartition> asked = new LinkedHashSet<>();
+        Set<TopicPartition> blocked = new LinkedHashSet<>();
         heldBack.forEach((partition, records) -> {
             if (records > 0) {
-                asked.add(partition);
+                blocked.add(partition);
             }
         });
         return directory
-                .openIn(asked)
-                .thenApply(answers -> {
+                .openIn(blocked)
+                .thenApply(responses -> {
                     Map<TopicPartition, List<Open>> open = new HashMap<>();
-                    answers.forEach((partition, answer) -> {
-                        if (answer instanceof Answer.Given<List<Open>>(var all)) {
+                    responses.forEach((partition, response) -> {
+                        if (response instanceof CallResult.Success<List<Open>>(var all)) {
                             open.put(partition, all);
                         }
                     });
-                    return Answer.of(
+                    return CallResult.of(
                             new TransactionViewBuilder(open, heldBack).page(known, clock.nowMs()));
                 });
     }

@@ -10,8 +10,9 @@ public final class TransactionViews {
 
     /**
      * Open transactions, the oldest first.
+     *
      * @param heldBack the partitions in which {@code read_committed} consumers cannot read to the
-     * end
+     *     end
      * @param heldBackRecords the total number of offsets that they cannot read
      */
     public record TransactionPage(
@@ -34,10 +35,11 @@ public final class TransactionViews {
 
     /**
      * A partition of a transaction.
+     *
      * @param startOffset the offset of the transaction's first record; null if it has none, or the
-     * leader does not respond
+     *     leader does not respond
      * @param records the offsets that {@code read_committed} consumers cannot read yet; null if the
-     * leader does not respond
+     *     leader does not respond
      */
     public record HeldPartition(
             String topic, int partition, @Nullable String startOffset, @Nullable String records) {}

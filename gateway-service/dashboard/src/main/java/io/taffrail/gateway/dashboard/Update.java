@@ -8,8 +8,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A message that updates a client's view.
+ *
  * @param type snapshot if the data is the whole view, delta if it is a merge patch, or append if it
- * is new items
+ *     is new items
  */
 public record Update(String type, JsonNode data) {
 

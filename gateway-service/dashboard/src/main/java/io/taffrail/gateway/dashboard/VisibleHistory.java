@@ -1,9 +1,9 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.access.HistoryRights;
+import io.taffrail.kernel.access.HistoryPermissions;
 import io.taffrail.protocol.wire.HistoryLine;
 import io.taffrail.protocol.wire.HistoryQuery;
 import java.util.ArrayList;
@@ -14,23 +14,23 @@ import java.util.concurrent.CompletableFuture;
 record VisibleHistory(ClusterHistory history, Access access) implements ClusterHistory {
 
     @Override
-    public CompletableFuture<Answer<List<HistoryLine>>> lines(HistoryQuery query) {
+    public CompletableFuture<CallResult<List<HistoryLine>>> lines(HistoryQuery query) {
         return access.isUnlimited() ? history.lines(query) : fill(query, query, new ArrayList<>());
     }
 
-    private CompletableFuture<Answer<List<HistoryLine>>> fill(
+    private CompletableFuture<CallResult<List<HistoryLine>>> fill(
             HistoryQuery wanted, HistoryQuery page, List<HistoryLine> found) {
         return history.lines(page)
-                .thenCompose(answer -> {
-                    if (!(answer instanceof Answer.Given<List<HistoryLine>>(var lines))) {
-                        return CompletableFuture.completedFuture(answer);
+                .thenCompose(response -> {
+                    if (!(response instanceof CallResult.Success<List<HistoryLine>>(var lines))) {
+                        return CompletableFuture.completedFuture(response);
                     }
                     lines.stream()
                             .filter(this::isVisible)
                             .limit((long) wanted.limit() - found.size())
                             .forEach(found::add);
                     if (found.size() == wanted.limit() || lines.size() < page.limit()) {
-                        return CompletableFuture.completedFuture(Answer.of(found));
+                        return CompletableFuture.completedFuture(CallResult.of(found));
                     }
                     var older =
                             new HistoryQuery(
@@ -46,6 +46,6 @@ record VisibleHistory(ClusterHistory history, Access access) implements ClusterH
     }
 
     boolean isVisible(HistoryLine line) {
-        return HistoryRights.maySee(access, line.resourceType(), line.resourceName());
+        return HistoryPermissions.maySee(access, line.resourceType(), line.resourceName());
     }
 }

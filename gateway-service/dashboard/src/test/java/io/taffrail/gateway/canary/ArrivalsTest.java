@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** For how long no record came through, before a leader was asked to move and after it. */
+/** The gaps between records, before and after a leader move was requested. */
 class ArrivalsTest {
 
     private static final long MS = 1_000_000;

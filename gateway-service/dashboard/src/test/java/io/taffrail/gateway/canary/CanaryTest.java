@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the canary finds in a cluster in memory, whose time the test keeps. */
+/** The canary's measurements on an in-memory cluster, with a clock that the test controls. */
 class CanaryTest {
 
     private static final long SECOND_NS = 1_000_000_000L;
@@ -46,12 +46,12 @@ class CanaryTest {
     private final class Found implements CanaryObserver {
 
         @Override
-        public void onCame(long tookNs) {
+        public void onArrived(long tookNs) {
             came.incrementAndGet();
         }
 
         @Override
-        public void onLost(long ns) {
+        public void onUnavailable(long ns) {
             lostNs.addAndGet(ns);
         }
     }
@@ -100,9 +100,9 @@ class CanaryTest {
     }
 
     @Test
-    void aRefusedRecordIsFollowedByTheNextOne() {
+    void aRejectedRecordIsFollowedByTheNextOne() {
         begin();
-        cluster.refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        cluster.rejectNext(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         nextSecond();
         nextSecond();
         await().until(() -> came.get() == 2);
@@ -110,7 +110,7 @@ class CanaryTest {
     }
 
     @Test
-    void aMissingAnswerBlocksTheCanaryForTenSeconds() {
+    void aMissingResponseBlocksTheCanaryForTenSeconds() {
         begin();
         cluster.holdWrites();
         nextSecond();

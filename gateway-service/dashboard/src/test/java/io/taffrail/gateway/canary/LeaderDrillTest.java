@@ -3,14 +3,14 @@ package io.taffrail.gateway.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.MemoryOperations;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.config.BrokerConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A failover test in a cluster in memory, and its report. */
+/** A failover test on an in-memory cluster, and its report. */
 class LeaderDrillTest {
 
     private static final int STEADY_MS = 100;
@@ -40,7 +40,7 @@ class LeaderDrillTest {
     private static final int PATIENT_MS = 10_000;
     private static final int IMPATIENT_MS = 50;
 
-    /** Long enough for several to be given up, as the first ones are on a slow machine. */
+    /** Long enough for several records to time out, as the first ones do on a slow machine. */
     private static final int IMPATIENT_STEADY_MS = 500;
 
     private final MemoryCluster cluster = new MemoryCluster();
@@ -118,9 +118,9 @@ class LeaderDrillTest {
     }
 
     @Test
-    void refusedRecordsAreCountedAsFailed() throws Exception {
+    void rejectedRecordsAreCountedAsFailed() throws Exception {
         cluster.addTopic(CanaryTopic.NAME, 1, List.of(1, 2));
-        cluster.refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
+        cluster.rejectNext(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
 
         assertThat(report(drill.run(operations)).failed()).isEqualTo(2);
     }
@@ -134,11 +134,11 @@ class LeaderDrillTest {
                 cluster.holdWrites();
             }
         });
-        var answer = CompletableFuture.supplyAsync(() -> run(impatient));
+        var response = CompletableFuture.supplyAsync(() -> run(impatient));
         await().until(() -> cluster.heldWriteCount() >= 3);
         cluster.releaseWrites();
 
-        DrillReport report = report(answer.join());
+        DrillReport report = report(response.join());
 
         assertThat(report.failed()).isGreaterThanOrEqualTo(2);
         assertThat(report.arrivalsMs()).hasSize(report.came());
@@ -153,10 +153,10 @@ class LeaderDrillTest {
         PartitionImage before = partition();
         cluster.holdWrites();
 
-        Answer<DrillReport> answer = impatient.run(operations);
+        CallResult<DrillReport> response = impatient.run(operations);
 
-        assertThat(refusal(answer)).isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE);
-        assertThat(rejected(answer).message())
+        assertThat(rejection(response)).isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE);
+        assertThat(rejected(response).message())
                 .startsWith("none of %d records".formatted(cluster.heldWriteCount()))
                 .contains(
                         "__canary-0",
@@ -182,14 +182,14 @@ class LeaderDrillTest {
         drain(1);
         PartitionImage before = partition();
 
-        assertThat(refusal(drill.run(operations)))
+        assertThat(rejection(drill.run(operations)))
                 .isEqualTo(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         assertThat(partition()).isEqualTo(before);
     }
 
     @Test
     void aSingleReplicaCannotFailOver() throws Exception {
-        assertThat(refusal(drill.run(operations)))
+        assertThat(rejection(drill.run(operations)))
                 .as("its topic is made on the way")
                 .isEqualTo(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         assertThat(cluster.batches(new TopicPartition(CanaryTopic.NAME, 0))).isEmpty();
@@ -201,7 +201,7 @@ class LeaderDrillTest {
                 new FeatureLevelChanged(
                         RulesLevels.FEATURE, (short) (CanaryTopic.INTERNAL_FROM_LEVEL - 1)));
 
-        assertThat(refusal(drill.run(operations))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(rejection(drill.run(operations))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         assertThat(cluster.image().topics()).isEmpty();
     }
 
@@ -212,13 +212,13 @@ class LeaderDrillTest {
         var first = CompletableFuture.supplyAsync(() -> run(drill));
         await().until(() -> cluster.heldWriteCount() == 1);
 
-        assertThat(refusal(drill.run(operations))).isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
+        assertThat(rejection(drill.run(operations))).isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
         cluster.releaseWrites();
 
         assertThat(report(first.join()).toBroker()).isEqualTo(2);
     }
 
-    private Answer<DrillReport> run(LeaderDrill drill) {
+    private CallResult<DrillReport> run(LeaderDrill drill) {
         try {
             return drill.run(operations);
         } catch (InterruptedException e) {
@@ -240,21 +240,21 @@ class LeaderDrillTest {
         return Objects.requireNonNull(cluster.image().partition(CanaryTopic.NAME, 0));
     }
 
-    private static DrillReport report(Answer<DrillReport> answer) {
-        if (answer instanceof Answer.Given<DrillReport> given) {
+    private static DrillReport report(CallResult<DrillReport> response) {
+        if (response instanceof CallResult.Success<DrillReport> given) {
             return given.value();
         }
-        throw new AssertionError(answer);
+        throw new AssertionError(response);
     }
 
-    private static ErrorCode refusal(Answer<DrillReport> answer) {
-        return rejected(answer).reason();
+    private static ErrorCode rejection(CallResult<DrillReport> response) {
+        return rejected(response).reason();
     }
 
-    private static Rejected rejected(Answer<DrillReport> answer) {
-        if (answer instanceof Answer.Refused<DrillReport> refused) {
-            return refused.rejected();
+    private static Rejection rejected(CallResult<DrillReport> response) {
+        if (response instanceof CallResult.Failure<DrillReport> rejected) {
+            return rejected.rejected();
         }
-        throw new AssertionError(answer);
+        throw new AssertionError(response);
     }
 }

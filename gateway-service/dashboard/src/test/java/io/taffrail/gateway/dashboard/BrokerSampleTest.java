@@ -13,7 +13,7 @@ class BrokerSampleTest {
     private static final long NOW_MS = 50_000;
 
     @Test
-    void aRateUsesTheStopwatchOfTheBroker() {
+    void aRateUsesTheBrokersMonotonicClock() {
         BrokerSample first = BrokerSample.of(null, counters(1_000, 10, 100), NOW_MS);
         assertThat(first.rates()).as("not measured yet").isNull();
         BrokerSample second = BrokerSample.of(first, counters(3_000, 30, 500), NOW_MS);
@@ -54,7 +54,7 @@ class BrokerSampleTest {
         return new BrokerCounters(stopwatchMs, 1, 0, 0, 0, List.of(), List.of(), List.of());
     }
 
-    /** Of one topic, which was read twice. */
+    /** The counters of one topic that was consumed twice. */
     private static BrokerCounters counters(long stopwatchMs, long records, long bytes) {
         return new BrokerCounters(
                 stopwatchMs,

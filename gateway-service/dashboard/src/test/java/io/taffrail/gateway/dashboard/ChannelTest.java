@@ -9,8 +9,8 @@ class ChannelTest {
 
     @Test
     void aGroupNameMayHaveCommas() {
-        var asked = Map.of("names", "group/a\\,b/lag_records,records_in");
-        assertThat(Channel.parse("series", asked::get))
+        var requested = Map.of("names", "group/a\\,b/lag_records,records_in");
+        assertThat(Channel.parse("series", requested::get))
                 .isInstanceOfSatisfying(
                         Channel.Series.class,
                         series ->

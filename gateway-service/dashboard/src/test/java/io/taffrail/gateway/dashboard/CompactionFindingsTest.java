@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class CompactionFindingsTest {
 
     @Test
-    void aBrokerThatCompactsIsNoProblem() {
+    void aBrokerThatCompactsHasNoProblem() {
         assertThat(problems(new BrokerCompaction(1, 0, 9, 1, List.of()))).isEmpty();
         assertThat(problems(BrokerCompaction.NONE)).as("of an older build").isEmpty();
     }

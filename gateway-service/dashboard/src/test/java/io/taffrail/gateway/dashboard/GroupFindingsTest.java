@@ -6,9 +6,9 @@ import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupDirectory.Description;
-import io.taffrail.gateway.link.GroupDirectory.Listed;
-import io.taffrail.gateway.link.GroupDirectory.Member;
+import io.taffrail.gateway.link.GroupAdmin.Description;
+import io.taffrail.gateway.link.GroupAdmin.Listed;
+import io.taffrail.gateway.link.GroupAdmin.Member;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.wire.GroupRebalances;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Why a group is behind, from what several snapshots show. */
+/** Diagnoses a group's lag from several snapshots. */
 class GroupFindingsTest {
 
     private static final TopicPartition ONE = new TopicPartition("orders", 0);
@@ -119,13 +119,13 @@ class GroupFindingsTest {
     }
 
     @Test
-    void anOldLagOfAGroupThatNeverHadMembersHereIsNoProblemOfToday() {
+    void anOldLagOfAGroupThatWasNeverSeenWithMembersNeedsNoAttention() {
         snapshot(0, lag(ONE, 100, 400, 90_000));
         assertThat(problem().level()).isEqualTo("note");
     }
 
     @Test
-    void rebalancesAreToldWithTheirCauseAndTheSettingToLookAt() {
+    void rebalancesAreReportedWithTheirCauseAndTheRelevantSetting() {
         assertThat(adviceAfter(Cause.SESSION_TIMEOUT, 45_000))
                 .contains("reader sent no heartbeat for 45 s", "session.timeout.ms");
         assertThat(adviceAfter(Cause.POLL_TIMEOUT, 300_000))
@@ -137,7 +137,7 @@ class GroupFindingsTest {
     }
 
     @Test
-    void oneCrashAndADeploymentAreNoProblem() {
+    void oneCrashAndADeploymentAreNotReported() {
         var few = rebalances(6, 1, Cause.SESSION_TIMEOUT, 45_000);
         entry = entry(1, few, lag(ONE, 100, 100, 0));
         assertThat(finding()).isNull();

@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
+import io.taffrail.gateway.dashboard.CachedQuorum.QuorumResponse;
 import io.taffrail.gateway.dashboard.ClusterFindings.Facts;
 import io.taffrail.gateway.dashboard.ClusterViews.Disk;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
@@ -13,7 +13,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.wire.RefusedWrites;
+import io.taffrail.protocol.wire.RejectedWrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The order and the words of problems. */
+/** The order and wording of problems. */
 class HealthReportTest {
 
     private static final Disk HALF_FULL = new Disk(1_000, 500, 0, false);
     private static final Disk FULL = new Disk(1_000, 0, 0, false);
-    private static final RefusedWrites DISK_FULL =
-            new RefusedWrites(
+    private static final RejectedWrites DISK_FULL =
+            new RejectedWrites(
                     "orders",
                     "KAFKA_STORAGE_ERROR",
                     12,
@@ -43,7 +43,7 @@ class HealthReportTest {
     }
 
     @Test
-    void theMostHarmfulComesFirst() {
+    void theMostSevereProblemComesFirst() {
         List<Problem> problems =
                 problems(
                         facts(
@@ -65,7 +65,7 @@ class HealthReportTest {
     }
 
     @Test
-    void aRefusalIsToldWithTheAdviceOfTheBroker() {
+    void rejectedWritesAreReportedWithTheBrokersAdvice() {
         Problem problem =
                 problems(
                                 facts(
@@ -85,16 +85,16 @@ class HealthReportTest {
     }
 
     @Test
-    void tooFewInSyncReplicasAreToldWithWhatWasRefused() {
-        var refused =
-                new RefusedWrites("orders", "NOT_ENOUGH_REPLICAS", 7, 50_000, "orders-0 has 1");
+    void tooFewInSyncReplicasAreReportedWithTheRejectedWrites() {
+        var rejected =
+                new RejectedWrites("orders", "NOT_ENOUGH_REPLICAS", 7, 50_000, "orders-0 has 1");
         List<Problem> problems =
                 problems(
                         facts(
                                 List.of(1),
                                 List.of(2, 3),
                                 Map.of(1, HALF_FULL),
-                                Map.of(1, List.of(refused))));
+                                Map.of(1, List.of(rejected))));
         assertThat(problems.getFirst().what())
                 .isEqualTo("1 partition has too few in-sync replicas");
         assertThat(problems.getFirst().effect())
@@ -103,14 +103,14 @@ class HealthReportTest {
     }
 
     @Test
-    void aBrokerThatIsUpAndLacksRecordsCatchesUp() {
+    void aLiveBrokerThatLacksRecordsIsReportedAsCatchingUp() {
         assertThat(problems(facts(List.of(1, 2), List.of(), Map.of(), Map.of())))
                 .extracting(Problem::what)
                 .containsExactly("Broker 3 is out of sync on 1 partition");
     }
 
     @Test
-    void theTimeOfAProblemIsThatOfItsBeginning() {
+    void aProblemIsReportedWithItsStartTime() {
         var times = new ProblemTimes();
         times.update(List.of("old"), 1_000);
         times.update(List.of("old"), 60_000);
@@ -134,7 +134,7 @@ class HealthReportTest {
             List<Integer> isr,
             List<Integer> down,
             Map<Integer, Disk> disks,
-            Map<Integer, List<RefusedWrites>> refused) {
+            Map<Integer, List<RejectedWrites>> rejected) {
         var partition = PartitionImage.created(0, List.of(1, 2, 3), isr);
         var topic = new TopicImage(new UUID(0, 1), "orders", false, List.of(partition));
         var minimum =
@@ -144,19 +144,19 @@ class HealthReportTest {
                         "2");
         MetadataImage image =
                 MetadataImage.EMPTY.evolve(new TopicCreated(topic), 1).evolve(minimum, 2);
-        @Nullable QuorumAnswer nobodyAsked = null;
+        @Nullable QuorumResponse nobodyRequested = null;
         return new Facts(
                 ImageTally.of(image),
                 3 - down.size(),
                 new ArrayList<>(down),
                 List.of(),
-                nobodyAsked,
+                nobodyRequested,
                 disks.entrySet().stream()
                         .collect(
                                 Collectors.toMap(
                                         Map.Entry::getKey,
                                         each -> Map.of("/data", each.getValue()))),
-                refused,
+                rejected,
                 Map.of(),
                 Map.of(),
                 _ -> List.of());

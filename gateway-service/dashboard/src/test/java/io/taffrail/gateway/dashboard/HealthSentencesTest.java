@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.dashboard.ClusterViews.Counts;
 import io.taffrail.gateway.dashboard.ClusterViews.Disk;
 import io.taffrail.gateway.dashboard.ClusterViews.Health;
-import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +36,9 @@ class HealthSentencesTest {
                         counts(3, 2, 1, 12, 2),
                         List.of(2),
                         List.of(
-                                finding(Harm.WRITES_REFUSED, "broker 3 is rejecting writes"),
-                                finding(Harm.GROUP_BEHIND, "group billing: lag 42 s"),
-                                finding(Harm.GROUP_BEHIND, "group slow: lag 2 h")));
+                                finding(Impact.WRITES_REFUSED, "broker 3 is rejecting writes"),
+                                finding(Impact.GROUP_BEHIND, "group billing: lag 42 s"),
+                                finding(Impact.GROUP_BEHIND, "group slow: lag 2 h")));
         assertThat(health.level()).isEqualTo("bad");
         assertThat(health.problems()).isEqualTo(7);
         assertThat(health.sentences())
@@ -88,12 +88,12 @@ class HealthSentencesTest {
     }
 
     @Test
-    void groupsThatNobodyNeedsDoNotMakeTheClusterUnwell() {
+    void abandonedGroupsDoNotMakeTheClusterUnhealthy() {
         Health health =
                 health(
                         FINE,
                         List.of(),
-                        List.of(finding(Harm.GROUP_IDLE, "group old: no consumers")));
+                        List.of(finding(Impact.GROUP_IDLE, "group old: no consumers")));
         assertThat(health.level()).isEqualTo("ok");
         assertThat(health.sentences()).last().isEqualTo("1 group without consumers");
     }
@@ -102,7 +102,7 @@ class HealthSentencesTest {
         return HealthSentences.of(counts, down, List.of(), true, Map.of(), _ -> List.of(), others);
     }
 
-    private static Finding finding(Harm harm, String brief) {
+    private static Finding finding(Impact harm, String brief) {
         return Finding.of(harm, brief, brief, brief, null, "", "", Page.of("groups"));
     }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.dashboard.BrokerSample.TopicSample;
 import io.taffrail.gateway.dashboard.Channel.TopicSort;
-import io.taffrail.gateway.dashboard.TopicViews.Topic;
-import io.taffrail.gateway.dashboard.TopicViews.TopicLag;
-import io.taffrail.gateway.dashboard.TopicViews.TopicPage;
+import io.taffrail.gateway.dashboard.TopicPageViews.Topic;
+import io.taffrail.gateway.dashboard.TopicPageViews.TopicLag;
+import io.taffrail.gateway.dashboard.TopicPageViews.TopicPage;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -21,10 +21,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Ten thousand topics, and what one page shows of them. */
+/** Paging through ten thousand topics. */
 class ManyTopicsTest {
 
-    private static final Access EVERYTHING = Access.toEverything(Caller.anonymous(""));
+    private static final Access EVERYTHING = Access.unrestricted(Caller.anonymous(""));
 
     private static final int TOPICS = 10_000;
 
@@ -70,7 +70,7 @@ class ManyTopicsTest {
     }
 
     @Test
-    void aPageIsAPartOfTheSortedTopics() {
+    void aPageIsASliceOfTheSortedTopics() {
         TopicPage page = page("", TopicSort.NAME, true, 100, 3);
         assertThat(page.total()).isEqualTo(TOPICS - 1);
         assertThat(names(page)).containsExactly("topic-09899", "topic-09898", "topic-09897");
@@ -91,8 +91,8 @@ class ManyTopicsTest {
     @Test
     void internalTopicsAreShownOnRequest() {
         assertThat(page("TOPIC-00007", TopicSort.NAME, false, 0, 5).total()).isZero();
-        var asked = new Channel.Topics("topic-00007", TopicSort.NAME, false, 0, 5, true);
-        assertThat(views.page(asked, EVERYTHING).items())
+        var requested = new Channel.Topics("topic-00007", TopicSort.NAME, false, 0, 5, true);
+        assertThat(views.page(requested, EVERYTHING).items())
                 .singleElement()
                 .satisfies(topic -> {
                     assertThat(topic.internal()).isTrue();

@@ -31,7 +31,7 @@ class MergePatchTest {
                 "{'a':1} | {'a':null} | {'a':null}",
                 "{'a':null} | {'a':1} | {'a':1}",
             })
-    void aPatchHasTheChangedMembers(String before, String after, String patch) {
+    void aPatchHasTheChangedFields(String before, String after, String patch) {
         assertThat(MergePatch.between(json(before), json(after))).isEqualTo(json(patch));
     }
 
@@ -50,7 +50,7 @@ class MergePatchTest {
     }
 
     @Test
-    void anyDocumentBecomesAnyOtherByItsPatch() {
+    void aPatchTransformsAnyDocumentIntoAnyOther() {
         long seed = Long.getLong("seed", 11);
         var random = new Random(seed);
         for (int i = 0; i < 2_000; i++) {
@@ -101,7 +101,7 @@ class MergePatchTest {
                 });
     }
 
-    /** A client cannot tell a member that is null from one that is not there. */
+    /** A client cannot distinguish a null field from a missing one. */
     private static ObjectNode withoutNulls(ObjectNode object) {
         ObjectNode copy = JsonNodeFactory.instance.objectNode();
         object.properties()

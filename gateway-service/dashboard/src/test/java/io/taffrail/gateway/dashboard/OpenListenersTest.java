@@ -29,14 +29,14 @@ class OpenListenersTest {
     }
 
     @Test
-    void ownListenersAreJudgedByTheirBoundAddress() {
+    void ownListenersAreCheckedByTheirBoundAddress() {
         MetadataImage image = MetadataImage.EMPTY.evolve(gateway("127.0.0.1"), 1);
         assertThat(OpenListeners.of(image, Map.of(), bound("0.0.0.0", Map.of())))
                 .containsExactly("gateway 1000: HTTP at 0.0.0.0:8080");
     }
 
     @Test
-    void otherListenersAreJudgedByTheirAdvertisedAddress() {
+    void otherListenersAreCheckedByTheirAdvertisedAddress() {
         MetadataImage image =
                 image(1, endpoint("KAFKA", "broker-1"), endpoint("HOST", "localhost"));
         assertThat(OpenListeners.of(image, Map.of(3, controller("10.0.0.3")), LOOPBACK))
@@ -45,7 +45,7 @@ class OpenListenersTest {
     }
 
     @Test
-    void aListenerThatAsksForPasswordsIsNotOpenThoughThereAreNoAcls() {
+    void aListenerThatRequiresPasswordsIsNotOpenEvenWithoutAcls() {
         MetadataImage image =
                 image(1, endpoint("KAFKA", "broker-1"), endpoint("HOST", "broker-1"))
                         .evolve(gateway("gateway-1"), 2);
@@ -58,9 +58,9 @@ class OpenListenersTest {
     }
 
     @Test
-    void everyListenerIsOpenWhileTheClusterChangesOver() {
+    void everyListenerIsOpenDuringASecurityTransition() {
         MetadataImage image = image(1, endpoint("KAFKA", "broker-1"));
-        var changing = new Strangers(PASSWORDS, true, rules -> true);
+        var changing = new AnonymousAccess(PASSWORDS, true, rules -> true);
 
         assertThat(
                         OpenListeners.of(
@@ -72,7 +72,7 @@ class OpenListenersTest {
     }
 
     private static OpenListeners.Bound bound(String httpHost, Map<String, String> settings) {
-        var strangers = new Strangers(settings, false, rules -> rules.settings().areAclsOn());
+        var strangers = new AnonymousAccess(settings, false, rules -> rules.settings().areAclsOn());
         return new OpenListeners.Bound(1000, httpHost, "127.0.0.1", strangers);
     }
 

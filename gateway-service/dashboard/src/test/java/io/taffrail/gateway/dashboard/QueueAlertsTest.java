@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.alerts.LagThresholds;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 class QueueAlertsTest {
 
-    private record Slow(CompletableFuture<Answer<List<WorkQueue.Listed>>> listed)
+    private record Slow(CompletableFuture<CallResult<List<WorkQueue.Listed>>> listed)
             implements WorkQueue.Directory {
 
         @Override
@@ -25,7 +25,7 @@ class QueueAlertsTest {
         }
 
         @Override
-        public CompletableFuture<Answer<List<WorkQueue.Listed>>> list(Access user) {
+        public CompletableFuture<CallResult<List<WorkQueue.Listed>>> list(Access user) {
             return listed;
         }
     }
@@ -37,14 +37,14 @@ class QueueAlertsTest {
         var alerts =
                 new QueueAlerts(
                         directory,
-                        Access.toEverything(Caller.anonymous("")),
+                        Access.unrestricted(Caller.anonymous("")),
                         () -> LagThresholds.parse(List.of("*=1s")),
                         Clock.system());
         var open = new Alert("queue/t/g", "queue_lag", Alert.WARNING, "g", "", "", "");
 
         assertThat(alerts.observe().isMeasured().test(open)).isFalse();
 
-        directory.listed.complete(Answer.of(List.of()));
+        directory.listed.complete(CallResult.of(List.of()));
         assertThat(alerts.observe().isMeasured().test(open)).isTrue();
     }
 }

@@ -14,7 +14,7 @@ class UpdateTest {
     private static final Channel EVENTS = new Channel.Events(Long.MAX_VALUE, 3, "", "", 0, 1);
 
     @Test
-    void aNewTimeAloneIsNoUpdate() {
+    void aChangeOfOnlyTheTimeSendsNoUpdate() {
         var overview = new Channel.Overview();
         assertThat(between(overview, "{'timeMs':1,'a':1}", "{'timeMs':2,'a':1}")).isEmpty();
         assertThat(between(overview, "{'timeMs':1,'a':1}", "{'timeMs':2,'a':2}"))

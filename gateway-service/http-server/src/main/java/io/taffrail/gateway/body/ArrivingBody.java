@@ -7,7 +7,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ final class ArrivingBody {
     private @Nullable ReservedMemory slowShare;
     private boolean isReserved;
     private int silentTicks;
-    private boolean isGivenUp;
+    private boolean isReclaimed;
 
     /** False while it waits for memory, and after its end. */
     private boolean isReceiving = true;
@@ -58,7 +58,7 @@ final class ArrivingBody {
             if (elapsedMs.getAsLong() > FAST_MS) {
                 slowShare = orProblem(memory.slow().take(expectedBytes));
             }
-            Rejected none = held.reserve(expectedBytes);
+            Rejection none = held.reserve(expectedBytes);
             if (none != null) {
                 throw new ProblemException(Problem.of(none));
             }
@@ -88,7 +88,7 @@ final class ArrivingBody {
      * @throws ProblemException if its memory was reclaimed, which discards the received bytes
      */
     synchronized void requireMemory() {
-        if (isGivenUp) {
+        if (isReclaimed) {
             throw new ProblemException(
                     new Problem(
                             408,
@@ -104,12 +104,13 @@ final class ArrivingBody {
 
     /**
      * Called once a second.
-     * @param isWanted whether other requests are waiting for memory
+     *
+     * @param hasWaiters whether other requests are waiting for memory
      */
-    synchronized void tick(boolean isWanted) {
+    synchronized void tick(boolean hasWaiters) {
         silentTicks++;
-        if (silentTicks > SILENT_TICKS_MAX && isWanted && isReceiving) {
-            isGivenUp = true;
+        if (silentTicks > SILENT_TICKS_MAX && hasWaiters && isReceiving) {
+            isReclaimed = true;
             end();
             held.close();
         }

@@ -6,7 +6,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.EOFException;
@@ -65,6 +65,7 @@ public final class BodyReader {
 
     /**
      * A body that has not been read.
+     *
      * @param announcedBytes -1 if its length is unknown
      * @param encoding its Content-Encoding, or null
      */
@@ -85,8 +86,8 @@ public final class BodyReader {
 
     /** Reclaims the memory of idle clients while other requests wait. Called once a second. */
     public void tick() {
-        boolean isWanted = memory.held().waitingCount() + memory.slow().waitingCount() > 0;
-        arriving.forEach(body -> body.tick(isWanted));
+        boolean hasWaiters = memory.held().waitingCount() + memory.slow().waitingCount() > 0;
+        arriving.forEach(body -> body.tick(hasWaiters));
     }
 
     public RequestMemory memory() {
@@ -188,20 +189,20 @@ public final class BodyReader {
 
     /** The caller's access may be revoked during an upload. */
     private static <T> T authorized(HttpServletRequest request, T body, Consumer<T> discard) {
-        Rejected withdrawn = HttpCall.caller(request).withdrawn();
-        if (withdrawn != null) {
+        Rejection revocation = HttpCall.caller(request).recheck();
+        if (revocation != null) {
             discard.accept(body);
-            throw new ProblemException(Problem.of(withdrawn));
+            throw new ProblemException(Problem.of(revocation));
         }
         return body;
     }
 
     private static boolean isSmall(HttpServletRequest request) {
         long announced = request.getContentLengthLong();
-        return announced >= 0 && announced <= HeldBytes.FIRST_BYTES && !isPacked(request);
+        return announced >= 0 && announced <= HeldBytes.FIRST_BYTES && !isCompressed(request);
     }
 
-    private static boolean isPacked(HttpServletRequest request) {
+    private static boolean isCompressed(HttpServletRequest request) {
         return request.getHeader("Content-Encoding") != null;
     }
 
@@ -211,7 +212,8 @@ public final class BodyReader {
             ReservedMemory heap =
                     body.size() <= HeldBytes.FIRST_BYTES
                             ? null
-                            : memory.sending().takeToGoOn(heapPerByte * body.size() + heapBytes);
+                            : memory.sending()
+                                    .takeInProgress(heapPerByte * body.size() + heapBytes);
             return new Body(body.toArray(), heap);
         }
     }
@@ -227,7 +229,7 @@ public final class BodyReader {
             return held;
         } catch (ZipException | EOFException e) {
             if (incoming.encoding() != null) {
-                throw RequestBody.notAsEncoded(incoming.encoding());
+                throw RequestBody.invalidEncoding(incoming.encoding());
             }
             throw e;
         } finally {
@@ -267,7 +269,7 @@ public final class BodyReader {
                         () -> (clock.nanoTime() - startNs) / 1_000_000);
         arriving.add(arrivingBody);
         try {
-            fillOn(arrivingBody, body, part, n);
+            fillRemainder(arrivingBody, body, part, n);
         } finally {
             arriving.remove(arrivingBody);
             arrivingBody.end();
@@ -276,7 +278,8 @@ public final class BodyReader {
         held.trim();
     }
 
-    private static void fillOn(ArrivingBody held, InputStream body, byte[] part, int firstLength)
+    private static void fillRemainder(
+            ArrivingBody held, InputStream body, byte[] part, int firstLength)
             throws IOException, InterruptedException {
         int sinceYield = 0;
         for (int n = firstLength; n >= 0; n = body.read(part)) {

@@ -46,7 +46,7 @@ public final class JsonBody {
                     .withCoercionConfigDefaults(coercions ->
                             coercions.setCoercion(
                                     CoercionInputShape.EmptyString, CoercionAction.Fail))
-                    .addHandler(new NullsAreNothing())
+                    .addHandler(new IgnoreUnknownNulls())
                     .build();
 
     private JsonBody() {}
@@ -55,7 +55,7 @@ public final class JsonBody {
      * Ignores unknown fields that are null, because clients send null for the fields that they
      * omit.
      */
-    private static final class NullsAreNothing extends DeserializationProblemHandler {
+    private static final class IgnoreUnknownNulls extends DeserializationProblemHandler {
         @Override
         public boolean handleUnknownProperty(
                 DeserializationContext context,
@@ -148,10 +148,10 @@ public final class JsonBody {
         String found = e instanceof InvalidFormatException format ? " " + format.getValue() : "";
         Class<?> wanted =
                 e instanceof MismatchedInputException other ? other.getTargetType() : null;
-        return "Invalid value" + found + " for " + what + ". Expected " + inWords(wanted) + ".";
+        return "Invalid value" + found + " for " + what + ". Expected " + describe(wanted) + ".";
     }
 
-    private static String inWords(@Nullable Class<?> type) {
+    private static String describe(@Nullable Class<?> type) {
         if (type == null) {
             return "a value of another type";
         }

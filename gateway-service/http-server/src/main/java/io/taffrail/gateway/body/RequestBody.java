@@ -49,30 +49,30 @@ public final class RequestBody {
     }
 
     /** Reads a stream of unknown length. */
-    public static byte[] read(InputStream packed, @Nullable String encoding, int bytesMax)
+    public static byte[] read(InputStream compressed, @Nullable String encoding, int bytesMax)
             throws IOException {
-        try (InputStream body = open(packed, encoding)) {
+        try (InputStream body = open(compressed, encoding)) {
             return readBounded(body, bytesMax);
         } catch (ZipException | EOFException e) {
-            throw notAsEncoded(encoding);
+            throw invalidEncoding(encoding);
         }
     }
 
     /** Streams the bytes of {@link #read}, with the same limit. */
     static InputStream open(
-            InputStream packed, @Nullable String encoding, long announced, int bytesMax)
+            InputStream compressed, @Nullable String encoding, long announced, int bytesMax)
             throws IOException {
         if (announced > bytesMax) {
             throw tooLarge("has " + announced + " bytes, more", bytesMax);
         }
-        return new Bounded(open(packed, encoding), bytesMax);
+        return new Bounded(open(compressed, encoding), bytesMax);
     }
 
     /** Fails once more bytes than the limit are read. */
     private static final class Bounded extends FilterInputStream {
 
         private final int bytesMax;
-        private int given;
+        private int bytesRead;
 
         Bounded(InputStream in, int bytesMax) {
             super(in);
@@ -88,8 +88,8 @@ public final class RequestBody {
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
             int count = super.read(bytes, from, length);
-            given += Math.max(count, 0);
-            if (given > bytesMax) {
+            bytesRead += Math.max(count, 0);
+            if (bytesRead > bytesMax) {
                 throw tooLarge("has more", bytesMax);
             }
             return count;
@@ -98,19 +98,20 @@ public final class RequestBody {
 
     /**
      * The body, decoded according to its Content-Encoding. May block for the first bytes.
+     *
      * @throws ZipException here or while reading, if the body does not match its encoding; {@link
-     * #notAsEncoded} creates the error response
+     *     #invalidEncoding} creates the error response
      */
     public static InputStream open(HttpServletRequest request) throws IOException {
         return open(request.getInputStream(), request.getHeader(CONTENT_ENCODING));
     }
 
-    private static InputStream open(InputStream packed, @Nullable String encoding)
+    private static InputStream open(InputStream compressed, @Nullable String encoding)
             throws IOException {
         return switch (encoding(encoding)) {
-            case IDENTITY -> packed;
-            case GZIP -> new GZIPInputStream(packed, FIRST_BYTES);
-            case ZSTD -> new ZstdBody(packed);
+            case IDENTITY -> compressed;
+            case GZIP -> new GZIPInputStream(compressed, FIRST_BYTES);
+            case ZSTD -> new ZstdBody(compressed);
         };
     }
 
@@ -119,11 +120,11 @@ public final class RequestBody {
         encoding(request.getHeader(CONTENT_ENCODING));
     }
 
-    public static ProblemException notAsEncoded(HttpServletRequest request) {
-        return notAsEncoded(request.getHeader(CONTENT_ENCODING));
+    public static ProblemException invalidEncoding(HttpServletRequest request) {
+        return invalidEncoding(request.getHeader(CONTENT_ENCODING));
     }
 
-    static ProblemException notAsEncoded(@Nullable String encoding) {
+    static ProblemException invalidEncoding(@Nullable String encoding) {
         String name = encoding(encoding).name().toLowerCase(Locale.ROOT);
         return new ProblemException(
                 Problem.badRequest(

@@ -19,8 +19,8 @@ final class ZstdBody extends FilterInputStream {
      */
     private static final int WINDOW_LOG_MAX = 23;
 
-    ZstdBody(InputStream packed) throws IOException {
-        super(new ZstdInputStreamNoFinalizer(packed).setLongMax(WINDOW_LOG_MAX));
+    ZstdBody(InputStream compressed) throws IOException {
+        super(new ZstdInputStreamNoFinalizer(compressed).setLongMax(WINDOW_LOG_MAX));
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.Utf8;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -59,12 +59,13 @@ public final class HttpCall {
 
     /**
      * Rejects a caller who lacks the permission.
+     *
      * @throws ProblemException 403, or 401 for an unauthenticated caller
      */
     public void require(Operation operation, ResourceKind kind, String name) {
-        Rejected objection = caller().objection(operation, kind, name);
-        if (objection != null) {
-            throw new ProblemException(Problem.of(objection));
+        Rejection rejection = caller().rejection(operation, kind, name);
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
         }
     }
 
@@ -246,7 +247,7 @@ public final class HttpCall {
      * Marks the response as a stream. Otherwise nginx buffers several kilobytes, which delays
      * records that were already sent.
      */
-    public static void streams(HttpServletResponse response) {
+    public static void disableProxyBuffering(HttpServletResponse response) {
         response.setHeader("X-Accel-Buffering", "no");
     }
 
@@ -255,7 +256,7 @@ public final class HttpCall {
     }
 
     public void problem(Problem problem) throws IOException {
-        ProxyErrors.answerProblem(request, response, problem);
+        ProxyErrors.respondWithProblem(request, response, problem);
     }
 
     /**

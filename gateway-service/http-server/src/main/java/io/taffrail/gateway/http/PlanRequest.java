@@ -11,6 +11,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * The query parameters that every destructive route accepts.
+ *
  * @param isDryRun whether to return the plan instead of applying it
  * @param planId the id from a dry run; the request fails if the current plan has a different id
  */

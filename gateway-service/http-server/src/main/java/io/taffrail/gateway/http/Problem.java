@@ -1,13 +1,14 @@
 package io.taffrail.gateway.http;
 
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An error response in the format of RFC 9457, with the fields that clients of Kafka REST proxies
  * expect. WebSocket error frames use the same codes.
+ *
  * @param errorCode the proxy error code: the status, followed by two digits where needed
  * @param kind the last segment of the problem's type URL
  * @param retryable whether the same request may succeed later
@@ -66,7 +67,7 @@ public record Problem(
     }
 
     /** For a route that accepts only JSON. */
-    public static Problem isNotJson(@Nullable String contentType) {
+    public static Problem notJson(@Nullable String contentType) {
         return unsupportedMediaType(
                 "Content-Type " + contentType + " is not supported: use application/json");
     }
@@ -110,7 +111,7 @@ public record Problem(
                 Math.ceilDiv(waitMs, MS_PER_S));
     }
 
-    public static Problem of(Rejected rejected) {
+    public static Problem of(Rejection rejected) {
         String detail = rejected.message();
         return switch (rejected.reason()) {
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID ->
@@ -213,7 +214,7 @@ public record Problem(
         };
     }
 
-    private static Problem internal(Rejected rejected) {
+    private static Problem internal(Rejection rejected) {
         ErrorCode reason = rejected.reason();
         boolean retryable = reason.isRetriable();
         return new Problem(

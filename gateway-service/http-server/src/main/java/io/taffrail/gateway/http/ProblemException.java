@@ -1,7 +1,7 @@
 package io.taffrail.gateway.http;
 
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** Carries a problem to the servlet, which sends it as the response. It has no stack trace. */
@@ -16,16 +16,16 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** The value of a successful result. */
-    public static <T> T orProblem(Answer<T> result) {
+    public static <T> T orProblem(CallResult<T> result) {
         return switch (result) {
-            case Answer.Given<T> given -> given.value();
-            case Answer.Refused<T> refused ->
-                    throw new ProblemException(Problem.of(refused.rejected()));
+            case CallResult.Success<T> given -> given.value();
+            case CallResult.Failure<T> rejected ->
+                    throw new ProblemException(Problem.of(rejected.rejected()));
         };
     }
 
     /** Throws unless the rejection is null. */
-    public static void orProblem(@Nullable Rejected rejected) {
+    public static void orProblem(@Nullable Rejection rejected) {
         if (rejected != null) {
             throw new ProblemException(Problem.of(rejected));
         }

@@ -15,11 +15,11 @@ public final class ProxyErrors {
 
     public static final String MEDIA_TYPE = "application/vnd.kafka.v2+json";
 
-    private static final Pattern OF_PROXIES =
+    private static final Pattern PROXY_API_PATHS =
             Pattern.compile("/(topics|consumers|brokers|v3)(/.*)?");
 
     /** The paths below those prefixes that are not part of the proxy APIs. */
-    private static final Pattern OWN_DOOR =
+    private static final Pattern NATIVE_API_PATHS =
             Pattern.compile(
                     "/topics/[^/]*/(records|partitions/[^/]*/records(/[^/]*)?|table(/[^/]*)?|(queues|webhooks)(/.*)?|sse|ws|produce)/?");
 
@@ -28,18 +28,18 @@ public final class ProxyErrors {
     private ProxyErrors() {}
 
     /** Responds in the format of the API that the request's path belongs to. */
-    public static void answerByPath(
+    public static void respondByPath(
             HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
         String path = request.getRequestURI();
-        if (OF_PROXIES.matcher(path).matches() && !OWN_DOOR.matcher(path).matches()) {
-            answer(request, response, problem);
+        if (PROXY_API_PATHS.matcher(path).matches() && !NATIVE_API_PATHS.matcher(path).matches()) {
+            respond(request, response, problem);
         } else {
-            answerProblem(request, response, problem);
+            respondWithProblem(request, response, problem);
         }
     }
 
-    public static void answer(
+    public static void respond(
             HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
         if (isOptions(request, response, problem)) {
@@ -47,7 +47,7 @@ public final class ProxyErrors {
         }
         String accept = request.getHeader("Accept");
         if (accept != null && accept.contains(Problem.MEDIA_TYPE)) {
-            answerProblem(request, response, problem);
+            respondWithProblem(request, response, problem);
             return;
         }
         var out = new JsonBytes(128);
@@ -61,7 +61,7 @@ public final class ProxyErrors {
                 out.raw((byte) '}').toByteArray());
     }
 
-    public static void answerProblem(
+    public static void respondWithProblem(
             HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
         if (problem.retryable() && isEventSource(request)) {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The host and port of a URL, in lower case.
+ *
  * @param host without IPv6 brackets or a trailing dot
  * @param port {@link #NO_PORT} if there is none
  */
@@ -16,7 +17,7 @@ record Authority(String host, int port) {
     private static final int PORT_MAX = 65_535;
 
     /** Suffixes that cannot be registered in the public DNS. */
-    private static final List<String> PRIVATE_ENDINGS =
+    private static final List<String> PRIVATE_SUFFIXES =
             List.of(".localhost", ".local", ".internal", ".lan", ".home.arpa", ".test");
 
     /** Returns null unless the text is a host with an optional port. */
@@ -62,6 +63,6 @@ record Authority(String host, int port) {
         if (dot < 0 || host.indexOf(':') >= 0 || Character.isDigit(host.charAt(dot + 1))) {
             return false;
         }
-        return PRIVATE_ENDINGS.stream().noneMatch(host::endsWith);
+        return PRIVATE_SUFFIXES.stream().noneMatch(host::endsWith);
     }
 }

@@ -18,16 +18,17 @@ import org.springframework.web.util.ForwardedHeaderUtils;
 public final class ClientAddress {
 
     private static final String PREFIX = "X-Forwarded-Prefix";
-    private static final List<String> NAMING =
+    private static final List<String> ADDRESS_HEADERS =
             List.of(
                     "Forwarded",
                     "X-Forwarded-Host",
                     "X-Forwarded-Proto",
                     "X-Forwarded-Port",
                     "X-Forwarded-Ssl");
-    private static final List<String> PLACING =
+    private static final List<String> AUTHORITY_HEADERS =
             List.of("Forwarded", "X-Forwarded-Host", "X-Forwarded-Port");
-    private static final List<String> TELLING = List.of("X-Forwarded-For", "X-Real-IP", "Via");
+    private static final List<String> PROXY_HEADERS =
+            List.of("X-Forwarded-For", "X-Real-IP", "Via");
 
     /**
      * Only characters that need no escaping in a path, so that the prefix is safe in any response.
@@ -46,13 +47,13 @@ public final class ClientAddress {
      * response's links could fail after the record was written.
      */
     static void requireUsable(HttpServletRequest request) {
-        if (isNamed(request) || request.getHeader(PREFIX) != null) {
+        if (hasForwardedAddress(request) || request.getHeader(PREFIX) != null) {
             base(request);
         }
     }
 
-    private static boolean isNamed(HttpServletRequest request) {
-        for (String name : NAMING) {
+    private static boolean hasForwardedAddress(HttpServletRequest request) {
+        for (String name : ADDRESS_HEADERS) {
             if (request.getHeader(name) != null) {
                 return true;
             }
@@ -85,23 +86,24 @@ public final class ClientAddress {
     }
 
     private static String origin(HttpServletRequest request) {
-        String asked = request.getRequestURL().toString();
-        String direct = asked.substring(0, asked.length() - request.getRequestURI().length());
-        if (!isNamed(request)) {
+        String requested = request.getRequestURL().toString();
+        String direct =
+                requested.substring(0, requested.length() - request.getRequestURI().length());
+        if (!hasForwardedAddress(request)) {
             return direct;
         }
         var headers = new ServletServerHttpRequest(request).getHeaders();
         try {
             URI uri = URI.create(direct);
-            var told = ForwardedHeaderUtils.adaptFromForwardedHeaders(uri, headers);
+            var forwarded = ForwardedHeaderUtils.adaptFromForwardedHeaders(uri, headers);
             // A proxy that reports only the scheme has passed on the client's Host, with its port.
-            if (PLACING.stream().allMatch(name -> request.getHeader(name) == null)) {
-                told.port(uri.getPort());
+            if (AUTHORITY_HEADERS.stream().allMatch(name -> request.getHeader(name) == null)) {
+                forwarded.port(uri.getPort());
             }
-            return told.build().toUriString();
+            return forwarded.build().toUriString();
         } catch (IllegalArgumentException e) {
             String sent =
-                    NAMING.stream()
+                    ADDRESS_HEADERS.stream()
                             .filter(name -> request.getHeader(name) != null)
                             .map(name -> name + ": " + request.getHeader(name))
                             .collect(Collectors.joining(", "));
@@ -118,7 +120,7 @@ public final class ClientAddress {
      * the default port of either scheme, since many proxies report only the host.
      */
     static @Nullable Authority byProxy(HttpServletRequest request) {
-        if (!isNamed(request)) {
+        if (!hasForwardedAddress(request)) {
             return null;
         }
         String origin = origin(request);
@@ -126,7 +128,7 @@ public final class ClientAddress {
     }
 
     static boolean isProxied(HttpServletRequest request) {
-        return isNamed(request)
-                || TELLING.stream().anyMatch(name -> request.getHeader(name) != null);
+        return hasForwardedAddress(request)
+                || PROXY_HEADERS.stream().anyMatch(name -> request.getHeader(name) != null);
     }
 }

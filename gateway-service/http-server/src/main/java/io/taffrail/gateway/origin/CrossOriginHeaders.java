@@ -13,7 +13,7 @@ import org.springframework.web.cors.DefaultCorsProcessor;
 /** Writes the CORS headers that define what a page of an allowed origin may send and read. */
 final class CrossOriginHeaders {
 
-    private static final Duration REMEMBERED = Duration.ofMinutes(10);
+    private static final Duration PREFLIGHT_MAX_AGE = Duration.ofMinutes(10);
 
     private final DefaultCorsProcessor processor = new DefaultCorsProcessor();
     private final CorsConfiguration configuration = new CorsConfiguration();
@@ -43,7 +43,7 @@ final class CrossOriginHeaders {
                         RequestRules.IGNORED_PARAMETERS,
                         "Retry-After",
                         "Allow"));
-        configuration.setMaxAge(REMEMBERED);
+        configuration.setMaxAge(PREFLIGHT_MAX_AGE);
     }
 
     /**

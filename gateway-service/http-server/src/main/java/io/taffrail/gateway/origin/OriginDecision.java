@@ -11,5 +11,5 @@ enum OriginDecision {
      */
     UNREADABLE,
     /** A cross-origin request that would change something. */
-    REFUSED
+    REJECTED
 }

@@ -41,7 +41,7 @@ public final class OriginFilter extends HttpFilter {
      * Whether a page of another origin sent the request, rather than a non-browser client or a page
      * of this node. The browser may have added its user's cookies.
      */
-    public static boolean isOfForeignPage(HttpServletRequest request) {
+    public static boolean isCrossOrigin(HttpServletRequest request) {
         return request.getAttribute(FOREIGN) != null;
     }
 
@@ -50,27 +50,27 @@ public final class OriginFilter extends HttpFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         try {
-            answer(request, response, chain);
+            filter(request, response, chain);
         } catch (ProblemException e) {
-            ProxyErrors.answerProblem(request, response, e.problem());
+            ProxyErrors.respondWithProblem(request, response, e.problem());
         }
     }
 
-    private void answer(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+    private void filter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String origin = request.getHeader("Origin");
         String site = request.getHeader("Sec-Fetch-Site");
         Authority host = Authority.parse(request.getHeader("Host"));
-        if (!request.isSecure() && rules.isStrange(host, request.getLocalPort())) {
-            throw forbidden(strange(request));
+        if (!request.isSecure() && rules.mayBeRebinding(host, request.getLocalPort())) {
+            throw forbidden(rebindingMessage(request));
         }
         ClientAddress.requireUsable(request);
-        WebHookHandshake.answer(request, response);
+        WebHookHandshake.addConsent(request, response);
         if (origin == null && site == null) {
             chain.doFilter(request, response);
             return;
         }
-        var asked =
+        var requestOrigin =
                 new RequestOrigin(
                         origin,
                         site,
@@ -78,7 +78,7 @@ public final class OriginFilter extends HttpFilter {
                         origin == null ? null : ClientAddress.byProxy(request),
                         ClientAddress.isProxied(request),
                         isChange(request, response));
-        OriginDecision decision = rules.judge(asked);
+        OriginDecision decision = rules.decide(requestOrigin);
         if (decision != OriginDecision.WELCOME) {
             request.setAttribute(FOREIGN, true);
         }
@@ -92,7 +92,7 @@ public final class OriginFilter extends HttpFilter {
                     chain.doFilter(request, response);
                 }
             }
-            case REFUSED -> throw forbidden(elsewhere(origin));
+            case REJECTED -> throw forbidden(crossOriginMessage(origin));
         }
     }
 
@@ -106,7 +106,7 @@ public final class OriginFilter extends HttpFilter {
         return request.getMethod().equals("GET") && (isConsumers || call.query("group") != null);
     }
 
-    private static String elsewhere(@Nullable String origin) {
+    private static String crossOriginMessage(@Nullable String origin) {
         if (origin == null || origin.equals(AllowedOrigins.NONE)) {
             return "a page without an origin is not allowed to send write requests or open a WebSocket: serve it from a"
                     + " web server, and add its origin to "
@@ -121,7 +121,7 @@ public final class OriginFilter extends HttpFilter {
                 + "; if it is this node's own page, configure the proxy to send X-Forwarded-Host";
     }
 
-    private static String strange(HttpServletRequest request) {
+    private static String rebindingMessage(HttpServletRequest request) {
         String host = request.getHeader("Host");
         return "this node accepts only local connections, and "
                 + host

@@ -32,55 +32,56 @@ final class OriginRules {
      * 127.0.0.1. The browser then treats its pages as same-origin with this node, and lets them set
      * and read any header. They cannot change the host name or its port, which without a proxy is
      * the port that the browser connects to.
+     *
      * @param localPort the port on which the request arrived
      */
-    boolean isStrange(@Nullable Authority host, int localPort) {
+    boolean mayBeRebinding(@Nullable Authority host, int localPort) {
         return isLoopback
                 && host != null
                 && host.portOr(HTTP_PORT) == localPort
-                && isNameOfOthers(host);
+                && isUntrustedName(host);
     }
 
-    private boolean isNameOfOthers(Authority host) {
+    private boolean isUntrustedName(Authority host) {
         return host.isPublicName()
                 && !host.host().equals(advertisedHost)
                 && !allowed.hasHost(host.host());
     }
 
-    OriginDecision judge(RequestOrigin asked) {
-        String origin = asked.origin();
-        if (origin == null || isSendersName(origin)) {
-            boolean isOfPage = asked.site() != null && asked.site().endsWith("-site");
-            return isOfPage && asked.isChange() && !allowed.areAll()
-                    ? OriginDecision.REFUSED
+    OriginDecision decide(RequestOrigin request) {
+        String origin = request.origin();
+        if (origin == null || isWebhookSender(origin)) {
+            boolean isCrossSite = request.site() != null && request.site().endsWith("-site");
+            return isCrossSite && request.isChange() && !allowed.areAll()
+                    ? OriginDecision.REJECTED
                     : OriginDecision.WELCOME;
         }
         if (allowed.has(origin)) {
             return OriginDecision.ALLOWED;
         }
-        if (isOurs(origin, asked)) {
+        if (isSameOrigin(origin, request)) {
             return OriginDecision.WELCOME;
         }
-        return asked.isChange() ? OriginDecision.REFUSED : OriginDecision.UNREADABLE;
+        return request.isChange() ? OriginDecision.REJECTED : OriginDecision.UNREADABLE;
     }
 
     /**
      * Webhook senders put a name without a scheme in Origin, whereas a page's origin has a scheme.
      */
-    static boolean isSendersName(String origin) {
+    static boolean isWebhookSender(String origin) {
         return !origin.contains("://") && !origin.equals(AllowedOrigins.NONE);
     }
 
-    private boolean isOurs(String origin, RequestOrigin asked) {
+    private boolean isSameOrigin(String origin, RequestOrigin request) {
         WebOrigin page = WebOrigin.parse(origin);
         if (page == null) {
             return false;
         }
-        if (SAME_ORIGIN.equals(asked.site()) || page.isServedAt(asked.client())) {
+        if (SAME_ORIGIN.equals(request.site()) || page.isServedAt(request.client())) {
             return true;
         }
-        Authority host = asked.host();
-        boolean isNamedByProxy = asked.isProxied() || !isLoopback;
-        return host != null && page.isServedAt(host) && (isNamedByProxy || !isNameOfOthers(host));
+        Authority host = request.host();
+        boolean isNamedByProxy = request.isProxied() || !isLoopback;
+        return host != null && page.isServedAt(host) && (isNamedByProxy || !isUntrustedName(host));
     }
 }

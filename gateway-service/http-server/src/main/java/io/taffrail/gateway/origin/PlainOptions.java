@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlainOptions extends HttpServletRequestWrapper {
 
-    private static final String ASKED_METHOD = "Access-Control-Request-Method";
+    private static final String REQUEST_METHOD = "Access-Control-Request-Method";
 
     PlainOptions(HttpServletRequest request) {
         super(request);
@@ -18,6 +18,6 @@ final class PlainOptions extends HttpServletRequestWrapper {
 
     @Override
     public @Nullable String getHeader(String name) {
-        return name.equalsIgnoreCase(ASKED_METHOD) ? null : super.getHeader(name);
+        return name.equalsIgnoreCase(REQUEST_METHOD) ? null : super.getHeader(name);
     }
 }

@@ -13,21 +13,21 @@ import java.util.regex.Pattern;
  */
 final class WebHookHandshake {
 
-    private static final Pattern DOOR = Pattern.compile("/topics/[^/]+/records/?");
+    private static final Pattern RECORDS_PATH = Pattern.compile("/topics/[^/]+/records/?");
     private static final Pattern RATE = Pattern.compile("0*[1-9][0-9]*");
 
     private WebHookHandshake() {}
 
     /** Adds the consent headers. The rest of the response is that of any OPTIONS request. */
-    static void answer(HttpServletRequest request, HttpServletResponse response) {
+    static void addConsent(HttpServletRequest request, HttpServletResponse response) {
         if (!request.getMethod().equals("OPTIONS")) {
             return;
         }
         String sender = request.getHeader("WebHook-Request-Origin");
         // A value with a scheme is a page's origin, and would be rejected as one.
         if (sender == null
-                || !OriginRules.isSendersName(sender)
-                || !DOOR.matcher(request.getRequestURI()).matches()) {
+                || !OriginRules.isWebhookSender(sender)
+                || !RECORDS_PATH.matcher(request.getRequestURI()).matches()) {
             return;
         }
         String rate = request.getHeader("WebHook-Request-Rate");

@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 record WebOrigin(String scheme, Authority authority) {
 
     private static final Map<String, Integer> PORTS = Map.of("http", 80, "https", 443);
-    private static final String BEHIND_SCHEME = "://";
+    private static final String SCHEME_SEPARATOR = "://";
 
     /** Returns null if the text is not an origin. */
     static @Nullable WebOrigin parse(String text) {
-        int end = text.indexOf(BEHIND_SCHEME);
+        int end = text.indexOf(SCHEME_SEPARATOR);
         if (end <= 0) {
             return null;
         }
         String scheme = text.substring(0, end).strip().toLowerCase(Locale.ROOT);
-        Authority authority = Authority.parse(text.substring(end + BEHIND_SCHEME.length()));
+        Authority authority = Authority.parse(text.substring(end + SCHEME_SEPARATOR.length()));
         return authority == null ? null : new WebOrigin(scheme, authority).withPort();
     }
 

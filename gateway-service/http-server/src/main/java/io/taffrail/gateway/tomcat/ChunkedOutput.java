@@ -35,9 +35,9 @@ public final class ChunkedOutput extends OutputStream {
     private static final long STALL_MS = 300_000;
 
     private final SocketWrapperBase<?> connection;
-    private final boolean isInChunks;
+    private final boolean isChunked;
     private final StallListener onStall;
-    private final Semaphore room = new Semaphore(0);
+    private final Semaphore writable = new Semaphore(0);
     private byte[] buffer = NOTHING;
     private int size;
 
@@ -51,15 +51,15 @@ public final class ChunkedOutput extends OutputStream {
     }
 
     public ChunkedOutput(
-            SocketWrapperBase<?> connection, boolean isInChunks, StallListener onStall) {
+            SocketWrapperBase<?> connection, boolean isChunked, StallListener onStall) {
         this.connection = connection;
-        this.isInChunks = isInChunks;
+        this.isChunked = isChunked;
         this.onStall = onStall;
     }
 
     /** Signals that the connection is writable or closed. Thread-safe. */
     public void wake() {
-        room.release();
+        writable.release();
     }
 
     @Override
@@ -73,13 +73,13 @@ public final class ChunkedOutput extends OutputStream {
             // An empty chunk would end the body.
             return;
         }
-        if (isInChunks) {
+        if (isChunked) {
             byte[] header =
                     (Integer.toHexString(length) + "\r\n").getBytes(StandardCharsets.US_ASCII);
             append(header, 0, header.length);
         }
         append(bytes, from, length);
-        if (isInChunks) {
+        if (isChunked) {
             append(LINE_END, 0, LINE_END.length);
         }
     }
@@ -100,29 +100,29 @@ public final class ChunkedOutput extends OutputStream {
     }
 
     private void send() throws IOException {
-        int sent = DirectWrites.offer(connection, buffer, 0, size);
+        int sent = UnbufferedSocketWrites.offer(connection, buffer, 0, size);
         long stalledMs = 0;
         while (sent < size || !ReleasableBuffers.isFlushed(connection)) {
-            if (!awaitRoom()) {
+            if (!awaitWritable()) {
                 stalledMs += RETRY_MS;
                 if (stalledMs == STALL_MS) {
                     onStall.stalled();
                 }
             }
-            int count = DirectWrites.offer(connection, buffer, sent, size - sent);
+            int count = UnbufferedSocketWrites.offer(connection, buffer, sent, size - sent);
             sent += count;
             stalledMs = count > 0 ? 0 : stalledMs;
         }
         size = 0;
     }
 
-    private boolean awaitRoom() throws IOException {
+    private boolean awaitWritable() throws IOException {
         if (connection.isClosed()) {
             throw new ClosedChannelException();
         }
         connection.registerWriteInterest();
         try {
-            return room.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS);
+            return writable.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
@@ -140,7 +140,7 @@ public final class ChunkedOutput extends OutputStream {
     @Override
     public void close() throws IOException {
         try {
-            if (isInChunks) {
+            if (isChunked) {
                 append(LAST_CHUNK, 0, LAST_CHUNK.length);
             }
             flush();

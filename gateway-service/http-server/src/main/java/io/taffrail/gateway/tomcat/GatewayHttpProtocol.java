@@ -14,12 +14,12 @@ import org.apache.coyote.http11.Http11NioProtocol;
  */
 public final class GatewayHttpProtocol extends Http11NioProtocol {
 
-    private static final int PACKED_BYTES_MIN = 1_024;
+    private static final int COMPRESSED_BYTES_MIN = 1_024;
 
     public GatewayHttpProtocol() {
         super(new GatewayEndpoint());
         setCompression("on");
-        setCompressionMinSize(PACKED_BYTES_MIN);
+        setCompressionMinSize(COMPRESSED_BYTES_MIN);
         setCompressibleMimeType("application/json,text/html");
     }
 
@@ -31,8 +31,8 @@ public final class GatewayHttpProtocol extends Http11NioProtocol {
     @Override
     public boolean useCompression(Request request, Response response) {
         String path = request.requestURI().toString();
-        boolean isLookedAt = "GET".equals(request.getMethod());
-        return isLookedAt
+        boolean isGet = "GET".equals(request.getMethod());
+        return isGet
                 && (path.startsWith("/ui/") || path.startsWith("/v3/"))
                 && super.useCompression(request, response);
     }

@@ -61,7 +61,7 @@ public final class ReleasableBuffers extends SocketBufferHandler {
 
     @Override
     public void configureReadBufferForRead() {
-        input.empty();
+        input.drain();
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class ReleasableBuffers extends SocketBufferHandler {
 
     @Override
     public void configureWriteBufferForRead() {
-        output.empty();
+        output.drain();
     }
 
     @Override

@@ -38,7 +38,7 @@ final class SparseBuffer {
         }
     }
 
-    void empty() {
+    void drain() {
         if (isFilling) {
             isFilling = false;
             if (buffer != NOTHING) {
@@ -60,7 +60,7 @@ final class SparseBuffer {
         if (!returned.hasRemaining()) {
             return;
         }
-        empty();
+        drain();
         ByteBuffer others = ByteBuffer.allocate(memory().remaining()).put(memory()).flip();
         grow(returned.remaining() + others.remaining());
         memory().put(returned).put(others);

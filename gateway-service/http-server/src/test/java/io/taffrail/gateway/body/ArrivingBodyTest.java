@@ -8,7 +8,7 @@ import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import org.junit.jupiter.api.Test;
 
-/** A client that begins an upload and falls silent. */
+/** A client that starts an upload and then stalls. */
 class ArrivingBodyTest {
 
     private static final byte[] PART = new byte[100_000];
@@ -41,7 +41,7 @@ class ArrivingBodyTest {
     }
 
     @Test
-    void itsMemoryGoesToThoseWhoWait() throws Exception {
+    void itsMemoryIsReclaimedForWaitingRequests() throws Exception {
         body.append(PART, PART.length);
         beSilent(true);
         assertThat(memory.takenBytes()).isZero();
@@ -52,7 +52,7 @@ class ArrivingBodyTest {
     }
 
     @Test
-    void itMayTakeItsTimeWhileNobodyWaits() throws Exception {
+    void itKeepsItsMemoryWhileNoRequestWaits() throws Exception {
         body.append(PART, PART.length);
         beSilent(false);
         body.append(PART, PART.length);

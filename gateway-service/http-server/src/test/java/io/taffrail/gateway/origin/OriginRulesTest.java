@@ -19,10 +19,10 @@ class OriginRulesTest {
     private final OriginRules open = new OriginRules(AllowedOrigins.of(List.of()), false, null);
 
     @Test
-    void programsAreWelcome() {
-        assertThat(local.judge(change(null, "localhost:8080"))).isEqualTo(OriginDecision.WELCOME);
-        // As senders of web hooks write themselves.
-        assertThat(local.judge(change("events.example.com", "localhost:8080")))
+    void nonBrowserClientsAreAccepted() {
+        assertThat(local.decide(change(null, "localhost:8080"))).isEqualTo(OriginDecision.WELCOME);
+        // The form in which webhook senders identify themselves.
+        assertThat(local.decide(change("events.example.com", "localhost:8080")))
                 .isEqualTo(OriginDecision.WELCOME);
     }
 
@@ -37,74 +37,76 @@ class OriginRulesTest {
                 "null",
                 "file://"
             })
-    void aPageFromElsewhereChangesNothing(String origin) {
-        assertThat(local.judge(change(origin, "localhost:8080"))).isEqualTo(OriginDecision.REFUSED);
-        assertThat(open.judge(change(origin, "localhost:8080"))).isEqualTo(OriginDecision.REFUSED);
+    void aCrossOriginPageCannotMakeChanges(String origin) {
+        assertThat(local.decide(change(origin, "localhost:8080")))
+                .isEqualTo(OriginDecision.REJECTED);
+        assertThat(open.decide(change(origin, "localhost:8080")))
+                .isEqualTo(OriginDecision.REJECTED);
     }
 
     @Test
-    void aPageOfOurOwnMayChangeThings() {
-        assertThat(local.judge(change("http://localhost:8080", "localhost:8080")))
+    void aSameOriginPageMayMakeChanges() {
+        assertThat(local.decide(change("http://localhost:8080", "localhost:8080")))
                 .isEqualTo(OriginDecision.WELCOME);
-        assertThat(local.judge(change("http://[::1]:8080", "[::1]:8080")))
+        assertThat(local.decide(change("http://[::1]:8080", "[::1]:8080")))
                 .isEqualTo(OriginDecision.WELCOME);
-        assertThat(open.judge(change("http://gateway_1:8080", "Gateway_1:8080")))
+        assertThat(open.decide(change("http://gateway_1:8080", "Gateway_1:8080")))
                 .isEqualTo(OriginDecision.WELCOME);
-        assertThat(open.judge(change("https://log.example.net", "log.example.net")))
+        assertThat(open.decide(change("https://log.example.net", "log.example.net")))
                 .isEqualTo(OriginDecision.WELCOME);
     }
 
     @Test
-    void anAllowedPageIsToldSo() {
-        assertThat(local.judge(change(APP, "localhost:8080"))).isEqualTo(OriginDecision.ALLOWED);
-        assertThat(local.judge(change(APP + ":443", "localhost:8080")))
+    void anAllowedOriginGetsCorsHeaders() {
+        assertThat(local.decide(change(APP, "localhost:8080"))).isEqualTo(OriginDecision.ALLOWED);
+        assertThat(local.decide(change(APP + ":443", "localhost:8080")))
                 .isEqualTo(OriginDecision.ALLOWED);
     }
 
     @Test
-    void aProxyKnowsWhatThePageWasAskedAt() {
+    void theAddressThatAProxyReportsIsTheSameOrigin() {
         Authority told = Authority.parse("kafka.example.net");
         Authority own = Authority.parse("127.0.0.1:8080");
         assertThat(
-                        local.judge(
+                        local.decide(
                                 new RequestOrigin(
                                         "https://kafka.example.net", null, own, told, true, true)))
                 .isEqualTo(OriginDecision.WELCOME);
         assertThat(
-                        local.judge(
+                        local.decide(
                                 new RequestOrigin(
                                         "https://page.example", null, own, told, true, true)))
-                .isEqualTo(OriginDecision.REFUSED);
+                .isEqualTo(OriginDecision.REJECTED);
     }
 
     @Test
-    void aBrowserThatVouchesForThePageNeedsNoProxysWord() {
+    void secFetchSiteSameOriginNeedsNoProxyHeader() {
         Authority own = Authority.parse("127.0.0.1:8080");
         String page = "https://kafka.example.net";
-        assertThat(local.judge(new RequestOrigin(page, "same-origin", own, null, false, true)))
+        assertThat(local.decide(new RequestOrigin(page, "same-origin", own, null, false, true)))
                 .isEqualTo(OriginDecision.WELCOME);
-        assertThat(local.judge(new RequestOrigin(null, "cross-site", own, null, false, true)))
-                .isEqualTo(OriginDecision.REFUSED);
-        assertThat(local.judge(new RequestOrigin(null, "none", own, null, false, true)))
+        assertThat(local.decide(new RequestOrigin(null, "cross-site", own, null, false, true)))
+                .isEqualTo(OriginDecision.REJECTED);
+        assertThat(local.decide(new RequestOrigin(null, "none", own, null, false, true)))
                 .isEqualTo(OriginDecision.WELCOME);
     }
 
     @Test
-    void readingIsLeftToTheBrowserToJudge() {
+    void crossOriginReadsAreLeftToTheBrowser() {
         Authority own = Authority.parse("localhost:8080");
         assertThat(
-                        local.judge(
+                        local.decide(
                                 new RequestOrigin(
                                         "http://page.example", null, own, null, false, false)))
                 .isEqualTo(OriginDecision.UNREADABLE);
     }
 
     @Test
-    void aNameThatAStrangerPointsHereIsNotOurs() {
+    void aRebindingHostNameIsNotTrusted() {
         assertThat(isStrange(local, "page.example:8080")).isTrue();
         assertThat(isStrange(local, "page.example..:8080")).isTrue();
-        assertThat(local.judge(change("http://page.example", "page.example")))
-                .isEqualTo(OriginDecision.REFUSED);
+        assertThat(local.decide(change("http://page.example", "page.example")))
+                .isEqualTo(OriginDecision.REJECTED);
     }
 
     @ParameterizedTest
@@ -121,13 +123,13 @@ class OriginRulesTest {
                 "app.example.com:8080",
                 "kafka.example.net"
             })
-    void theNamesThatPeopleUseAreOurs(String host) {
+    void commonLocalHostNamesAreTrusted(String host) {
         assertThat(isStrange(local, host)).isFalse();
         assertThat(isStrange(open, "page.example:8080")).isFalse();
     }
 
     @Test
-    void whatIsNoOriginIsNoSetting() {
+    void anInvalidOriginInTheSettingIsRejected() {
         assertThatThrownBy(() -> AllowedOrigins.of(List.of("app.example.com")))
                 .hasMessageContaining("taffrail.gateway.allowed-origins app.example.com")
                 .hasMessageContaining("https://app.example.com");
@@ -136,7 +138,7 @@ class OriginRulesTest {
     }
 
     private static boolean isStrange(OriginRules rules, String host) {
-        return rules.isStrange(Authority.parse(host), PORT);
+        return rules.mayBeRebinding(Authority.parse(host), PORT);
     }
 
     private static RequestOrigin change(@Nullable String origin, String host) {

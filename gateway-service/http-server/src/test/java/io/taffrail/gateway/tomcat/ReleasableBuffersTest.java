@@ -20,7 +20,7 @@ class ReleasableBuffersTest {
     }
 
     @Test
-    void whatWasReceivedIsReadInPartsAndBetweenThemMoreArrives() {
+    void inputIsReadInPartsWhileMoreArrives() {
         assertThat(read(2)).isEqualTo("he");
         buffers.configureReadBufferForWrite();
         buffers.getReadBuffer().put(bytes("!"));
@@ -30,14 +30,14 @@ class ReleasableBuffersTest {
     }
 
     @Test
-    void memoryWithBytesInItIsKept() {
+    void aNonEmptyBufferIsNotReleased() {
         assertThat(read(2)).isEqualTo("he");
         buffers.releaseInput();
         assertThat(read(3)).isEqualTo("llo");
     }
 
     @Test
-    void memoryThatWasLetGoIsThereAgainForTheNextBytes() {
+    void aReleasedBufferIsReallocatedForTheNextBytes() {
         ByteBuffer before = buffers.getReadBuffer();
         assertThat(read(5)).isEqualTo("hello");
         buffers.releaseInput();
@@ -56,7 +56,7 @@ class ReleasableBuffersTest {
     }
 
     @Test
-    void whatIsToBeSentLeavesInItsOrder() {
+    void outputIsSentInOrder() {
         buffers.configureWriteBufferForWrite();
         buffers.getWriteBuffer().put(bytes("abc"));
         buffers.releaseOutput();

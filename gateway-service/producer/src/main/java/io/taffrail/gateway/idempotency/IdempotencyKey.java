@@ -7,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 
 /**
  * Identifies a request with an idempotency key.
+ *
  * @param key the hash of the key, its owner and its scope
  * @param fingerprint the hash of the request's content, which is the same for a retry
  */

@@ -1,14 +1,14 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TransactionPorts;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Backoff;
@@ -25,14 +25,14 @@ import java.util.concurrent.CompletableFuture;
 public final class IdempotentWrites {
 
     /** How long a request waits for another request with the same key. */
-    private static final int UNDER_WAY_MS = 2_000;
+    private static final int IN_PROGRESS_WAIT_MS = 2_000;
 
     private static final Backoff BACKOFF = new Backoff(5, 100);
 
     private final TransactionPorts ports;
     private final ClusterMetadata metadata;
     private final KeyTopic topic;
-    private final KeyShards own;
+    private final IdempotencyPartitions own;
     private final KeyedWrites others;
     private final int nodeId;
 
@@ -44,7 +44,7 @@ public final class IdempotentWrites {
             TransactionPorts ports,
             ClusterMetadata metadata,
             ClusterAdmin admin,
-            KeyShards own,
+            IdempotencyPartitions own,
             KeyedWrites others,
             int nodeId) {
         this.ports = ports;
@@ -57,48 +57,50 @@ public final class IdempotentWrites {
 
     /**
      * Committed records.
+     *
      * @param isRepeated whether an earlier request wrote them
      */
-    public record Written(boolean isRepeated, Places places) {}
+    public record Written(boolean isRepeated, RecordPositions places) {}
 
     /**
      * Thread-safe.
+     *
      * @return DUPLICATE_RESOURCE while another request with the key is in progress, INVALID_RECORD
-     * if the key belongs to a different request, REQUEST_TIMED_OUT if it is unknown whether the
-     * records were written
+     *     if the key belongs to a different request, REQUEST_TIMED_OUT if it is unknown whether the
+     *     records were written
      */
-    public CompletableFuture<Answer<Written>> write(IdempotencyKey key, AtomicWrite write) {
+    public CompletableFuture<CallResult<Written>> write(IdempotencyKey key, AtomicWrite write) {
         return send(new Sending(key, WriteCodec.toBytes(write)));
     }
 
     /** The result of an earlier request with the key, if there was one. Writes nothing. */
-    public CompletableFuture<Answer<Optional<Written>>> find(IdempotencyKey key) {
+    public CompletableFuture<CallResult<Optional<Written>>> find(IdempotencyKey key) {
         if (metadata.image().topic(IdempotencyTopic.NAME) == null) {
-            return CompletableFuture.completedFuture(Answer.of(Optional.empty()));
+            return CompletableFuture.completedFuture(CallResult.of(Optional.empty()));
         }
         return send(new Sending(key, new byte[0]))
                 .thenApply(found ->
-                        found instanceof Answer.Refused<Written>(Rejected why)
-                                        && why.reason() == Refusals.unused().reason()
-                                ? Answer.of(Optional.empty())
+                        found instanceof CallResult.Failure<Written>(Rejection why)
+                                        && why.reason() == IdempotencyErrors.unused().reason()
+                                ? CallResult.of(Optional.empty())
                                 : found.map(Optional::of));
     }
 
-    private CompletableFuture<Answer<Written>> send(Sending sending) {
+    private CompletableFuture<CallResult<Written>> send(Sending sending) {
         if (!ports.loop().offer(sending::send)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                             "the gateway has too many requests with an Idempotency-Key: retry in a second"));
         }
-        return sending.answer;
+        return sending.result;
     }
 
     /** One request. Owned by the loop. */
     private final class Sending {
         private final IdempotencyKey key;
         private final byte[] content;
-        private final CompletableFuture<Answer<Written>> answer = new CompletableFuture<>();
+        private final CompletableFuture<CallResult<Written>> result = new CompletableFuture<>();
         private final long startNs = ports.clock().nanoTime();
         private int attempts;
 
@@ -113,56 +115,62 @@ public final class IdempotentWrites {
         void send() {
             int partitions = topic.partitions();
             if (partitions == 0) {
-                onRefused(topic.obstacle());
+                onRejected(topic.unavailability());
                 return;
             }
             int partition = Math.floorMod(key.key().low(), partitions);
-            ask(new KeyedWrite(partition, key.key(), key.fingerprint(), content))
-                    .thenAccept(outcome -> ports.loop().execute(() -> take(outcome)));
+            sendToOwner(new KeyedWrite(partition, key.key(), key.fingerprint(), content))
+                    .thenAccept(outcome -> ports.loop().execute(() -> onOutcome(outcome)));
         }
 
-        private CompletableFuture<Answer<KeyedOutcome>> ask(KeyedWrite write) {
-            int owner = KeyShards.owner(write.partition(), metadata.image());
+        private CompletableFuture<CallResult<KeyedOutcome>> sendToOwner(KeyedWrite write) {
+            int owner = IdempotencyPartitions.owner(write.partition(), metadata.image());
             if (owner == nodeId) {
                 return own.submit(write);
             }
             return owner == PartitionImage.NO_COORDINATOR
                     ? CompletableFuture.completedFuture(
-                            Answer.refused(
+                            CallResult.failure(
                                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                     "no gateway owns the idempotency key yet: retry"))
                     : others.send(owner, write, ports.limits().deliveryTimeoutMs() / 2);
         }
 
-        private void take(Answer<KeyedOutcome> outcome) {
+        private void onOutcome(CallResult<KeyedOutcome> outcome) {
             switch (outcome) {
-                case Answer.Given<KeyedOutcome>(KeyedOutcome given) ->
-                        answer.complete(
-                                Answer.of(
+                case CallResult.Success<KeyedOutcome>(KeyedOutcome given) ->
+                        result.complete(
+                                CallResult.of(
                                         new Written(
-                                                given.isRepeated(), Places.read(given.places()))));
-                case Answer.Refused<KeyedOutcome>(Rejected why) -> onRefused(why);
+                                                given.isRepeated(),
+                                                RecordPositions.read(given.positions()))));
+                case CallResult.Failure<KeyedOutcome>(Rejection why) -> onRejected(why);
             }
         }
 
-        private void onRefused(Rejected why) {
-            boolean isUnderWay = why.reason() == ErrorCode.DUPLICATE_RESOURCE;
+        private void onRejected(Rejection why) {
+            boolean isInProgress = why.reason() == ErrorCode.DUPLICATE_RESOURCE;
             isUndecided |=
                     why.reason() == ErrorCode.NETWORK_EXCEPTION
                             || why.reason() == ErrorCode.REQUEST_TIMED_OUT;
             // The request in progress may be an earlier attempt of this one.
-            int patienceMs =
-                    isUnderWay && !isUndecided ? UNDER_WAY_MS : ports.limits().deliveryTimeoutMs();
+            int timeoutMs =
+                    isInProgress && !isUndecided
+                            ? IN_PROGRESS_WAIT_MS
+                            : ports.limits().deliveryTimeoutMs();
             long waitedMs = (ports.clock().nanoTime() - startNs) / 1_000_000;
             boolean isRetriable =
-                    isUnderWay
-                            || (TransactionPorts.mayRunAgain(why)
+                    isInProgress
+                            || (TransactionPorts.isRetriable(why)
                                     && why.reason() != ErrorCode.THROTTLING_QUOTA_EXCEEDED);
-            if (isRetriable && waitedMs < patienceMs) {
+            if (isRetriable && waitedMs < timeoutMs) {
                 ports.loop().schedule(BACKOFF.delayMs(++attempts), this::send);
             } else {
-                answer.complete(
-                        Answer.refused(isRetriable && isUndecided ? Refusals.undecided(why) : why));
+                result.complete(
+                        CallResult.failure(
+                                isRetriable && isUndecided
+                                        ? IdempotencyErrors.undecided(why)
+                                        : why));
             }
         }
     }

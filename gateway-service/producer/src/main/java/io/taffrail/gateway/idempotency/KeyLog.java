@@ -1,6 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.LogFollower;
 import io.taffrail.gateway.link.PartitionReader;
@@ -98,23 +98,23 @@ final class KeyLog {
     }
 
     /** The committed entry at that offset; empty only when the log no longer has it. */
-    CompletableFuture<Answer<Optional<KeyEntry>>> entry(KeyHash key, long offset) {
+    CompletableFuture<CallResult<Optional<KeyEntry>>> entry(KeyHash key, long offset) {
         return new ReadCursor(reader, partition, offset)
                 .read(ENTRY_FETCH_BYTES, 0)
                 .thenApply(read ->
                         switch (read) {
                             case Read.Records records -> find(records, key);
-                            case Read.OutOfRange _ -> Answer.of(Optional.empty());
-                            case Read.Failure failure -> Answer.refused(failure.why());
+                            case Read.OutOfRange _ -> CallResult.of(Optional.empty());
+                            case Read.Failure failure -> CallResult.failure(failure.why());
                             // Its transaction's markers have not been written yet.
                             case Read.CaughtUp _ ->
-                                    Answer.refused(
+                                    CallResult.failure(
                                             ErrorCode.OFFSET_NOT_AVAILABLE,
                                             "the entry of this Idempotency-Key is not readable yet: retry");
                         });
     }
 
-    private static Answer<Optional<KeyEntry>> find(Read.Records records, KeyHash key) {
+    private static CallResult<Optional<KeyEntry>> find(Read.Records records, KeyHash key) {
         List<KeyEntry> found = new ArrayList<>(1);
         try {
             records.forEach(first -> {
@@ -128,9 +128,9 @@ final class KeyLog {
                 return false;
             });
         } catch (CorruptBatchException e) {
-            return Answer.refused(Read.corrupt(e));
+            return CallResult.failure(Read.corrupt(e));
         }
-        return Answer.of(found.stream().findFirst());
+        return CallResult.of(found.stream().findFirst());
     }
 
     void close() {

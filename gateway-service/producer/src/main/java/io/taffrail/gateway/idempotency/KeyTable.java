@@ -55,7 +55,7 @@ final class KeyTable {
     }
 
     /** Evicts the older half of the keys, but none at or after the given offset. */
-    void forgetOldest(long keptFrom) {
+    void evictOldest(long keptFrom) {
         long before = Math.min(keptFrom, oldest + (newest - oldest) / 2 + 1);
         if (newest >= oldest && before > oldest) {
             removeBefore(before);

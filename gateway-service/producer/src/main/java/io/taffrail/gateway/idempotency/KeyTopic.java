@@ -1,13 +1,13 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -34,9 +34,9 @@ final class KeyTopic {
 
     private final ClusterMetadata metadata;
     private final ClusterAdmin admin;
-    private volatile boolean isAsking;
-    private volatile Rejected obstacle =
-            new Rejected(
+    private volatile boolean isCreating;
+    private volatile Rejection unavailability =
+            new Rejection(
                     ErrorCode.LEADER_NOT_AVAILABLE,
                     "topic " + IdempotencyTopic.NAME + " is being created: retry");
 
@@ -45,7 +45,7 @@ final class KeyTopic {
         this.admin = admin;
     }
 
-    /** The partition count; 0 while there is an {@link #obstacle}. */
+    /** The partition count; 0 while there is an {@link #unavailability}. */
     int partitions() {
         MetadataImage image = metadata.image();
         TopicImage topic = image.topic(IdempotencyTopic.NAME);
@@ -71,21 +71,21 @@ final class KeyTopic {
     }
 
     private void create(NewTopic topic) {
-        if (!isAsking) {
-            isAsking = true;
+        if (!isCreating) {
+            isCreating = true;
             admin.createTopic(topic, false)
-                    .thenAccept(answer -> {
-                        if (answer instanceof Answer.Refused<Done>(Rejected why)
+                    .thenAccept(response -> {
+                        if (response instanceof CallResult.Failure<Done>(Rejection why)
                                 && why.reason() != ErrorCode.TOPIC_ALREADY_EXISTS) {
-                            obstacle = why;
+                            unavailability = why;
                         }
-                        isAsking = false;
+                        isCreating = false;
                     });
         }
     }
 
     /** Why the topic does not exist yet. */
-    Rejected obstacle() {
-        return obstacle;
+    Rejection unavailability() {
+        return unavailability;
     }
 }

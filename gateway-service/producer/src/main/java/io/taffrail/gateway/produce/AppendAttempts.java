@@ -1,7 +1,7 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 
 /**
@@ -73,9 +73,9 @@ final class AppendAttempts {
     }
 
     /** The error for the sender. The last error alone could suggest that nothing was stored. */
-    Rejected failure(Rejected last) {
+    Rejection failure(Rejection last) {
         return isUncertain && !last.reason().mayHaveAppended()
-                ? new Rejected(
+                ? new Rejection(
                         last.reason().isRetriable() ? last.reason() : ErrorCode.REQUEST_TIMED_OUT,
                         last.message() + " (an earlier attempt may have stored the records)")
                 : last;

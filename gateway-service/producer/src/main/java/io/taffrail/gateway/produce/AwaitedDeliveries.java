@@ -1,7 +1,7 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,19 +15,19 @@ public final class AwaitedDeliveries implements Deliveries {
 
     private final int[] partitions;
     private final long[] offsets;
-    private final @Nullable Rejected[] refusals;
+    private final @Nullable Rejection[] rejections;
     private final AtomicInteger left;
-    private final CountDownLatch told = new CountDownLatch(1);
+    private final CountDownLatch completed = new CountDownLatch(1);
 
     private volatile long logAppendTimeMs = -1;
 
     public AwaitedDeliveries(int count) {
         partitions = new int[count];
         offsets = new long[count];
-        refusals = new @Nullable Rejected[count];
+        rejections = new @Nullable Rejection[count];
         left = new AtomicInteger(count);
         if (count == 0) {
-            told.countDown();
+            completed.countDown();
         }
     }
 
@@ -41,33 +41,33 @@ public final class AwaitedDeliveries implements Deliveries {
         if (appendTimeMs >= 0) {
             logAppendTimeMs = appendTimeMs;
         }
-        tell(count);
+        countDown(count);
     }
 
     @Override
-    public void refused(int firstTag, int count, Rejected rejected) {
-        Arrays.fill(refusals, firstTag, firstTag + count, rejected);
-        tell(count);
+    public void rejected(int firstTag, int count, Rejection rejected) {
+        Arrays.fill(rejections, firstTag, firstTag + count, rejected);
+        countDown(count);
     }
 
-    private void tell(int count) {
+    private void countDown(int count) {
         if (left.addAndGet(-count) == 0) {
-            told.countDown();
+            completed.countDown();
         }
     }
 
     public void await() throws InterruptedException {
-        told.await();
+        completed.await();
     }
 
     /** Waits for a single record, and returns why it was not written, or null. */
-    @Nullable Rejected awaitFailure() {
+    @Nullable Rejection awaitFailure() {
         try {
             await();
-            return refusal(0);
+            return rejection(0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Rejected(ErrorCode.REQUEST_TIMED_OUT, "the write was interrupted: retry");
+            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "the write was interrupted: retry");
         }
     }
 
@@ -76,8 +76,8 @@ public final class AwaitedDeliveries implements Deliveries {
     }
 
     /** Why the record was not written, or null if it was. */
-    public @Nullable Rejected refusal(int record) {
-        return refusals[record];
+    public @Nullable Rejection rejection(int record) {
+        return rejections[record];
     }
 
     public int partition(int record) {
@@ -91,16 +91,17 @@ public final class AwaitedDeliveries implements Deliveries {
 
     /**
      * The record's timestamp in the log.
+     *
      * @param sent the record at that index
      */
     public long timestampMs(int record, NewRecord sent) {
         return logAppendTimeMs >= 0 ? logAppendTimeMs : sent.timestampMs();
     }
 
-    public int refusedCount() {
+    public int rejectedCount() {
         int count = 0;
-        for (Rejected refusal : refusals) {
-            count += refusal == null ? 0 : 1;
+        for (Rejection rejection : rejections) {
+            count += rejection == null ? 0 : 1;
         }
         return count;
     }

@@ -2,18 +2,18 @@ package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.StableKeys.Write;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -47,7 +47,7 @@ public final class BatchingProducer {
     private final ConcurrentHashMap<LaneKey, PartitionLane> lanes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, StickyPartition> sticky = new ConcurrentHashMap<>();
 
-    private record LaneKey(TopicPartition partition, Acks acks) {}
+    private record LaneKey(TopicPartition partition, ProduceAcks acks) {}
 
     /**
      * @param schemas the schemas that records are encoded with
@@ -81,6 +81,7 @@ public final class BatchingProducer {
     /**
      * Sends records to a topic. The record at index i is reported to the sink as {@code firstTag +
      * i}.
+     *
      * @param sender the caller, who is authorized to write to the topic
      * @param found the topic, which may be stale; records are partitioned by its current state
      * @param recordBytesMax the topic's {@code max.message.bytes}
@@ -89,13 +90,13 @@ public final class BatchingProducer {
             CallerAccess sender,
             TopicImage found,
             List<NewRecord> records,
-            Acks acks,
+            ProduceAcks acks,
             int recordBytesMax,
             Deliveries sink,
             int firstTag) {
-        TopicImage topic = orRefuse(topics.refresh(found), sink, firstTag, records.size());
+        TopicImage topic = orReject(topics.refresh(found), sink, firstTag, records.size());
         RecordForm form =
-                topic == null ? null : orRefuse(forms.of(topic), sink, firstTag, records.size());
+                topic == null ? null : orReject(forms.of(topic), sink, firstTag, records.size());
         if (topic == null || form == null) {
             return;
         }
@@ -111,8 +112,8 @@ public final class BatchingProducer {
                 lanesUsed.add(lane);
             }
         }
-        sender.uses(QuotaKey.PRODUCER_BYTE_RATE, bytes);
-        lanesUsed.forEach(PartitionLane::kick);
+        sender.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, bytes);
+        lanesUsed.forEach(PartitionLane::flush);
     }
 
     /** Sends one record; see {@link #send}. */
@@ -120,11 +121,11 @@ public final class BatchingProducer {
             CallerAccess sender,
             TopicImage found,
             NewRecord record,
-            Acks acks,
+            ProduceAcks acks,
             int recordBytesMax,
             Deliveries sink) {
-        TopicImage topic = orRefuse(topics.refresh(found), sink, 0, 1);
-        RecordForm form = topic == null ? null : orRefuse(forms.of(topic), sink, 0, 1);
+        TopicImage topic = orReject(topics.refresh(found), sink, 0, 1);
+        RecordForm form = topic == null ? null : orReject(forms.of(topic), sink, 0, 1);
         if (topic != null && form != null) {
             sendOne(sender, topic, form, record, acks, recordBytesMax, sink);
         }
@@ -136,46 +137,46 @@ public final class BatchingProducer {
             TopicImage topic,
             RecordForm form,
             NewRecord record,
-            Acks acks,
+            ProduceAcks acks,
             int recordBytesMax,
             Deliveries sink) {
         var stored = stored(sender, topic, form, stableKeys(topic, form), record, recordBytesMax);
         PartitionLane lane = append(topic, stored, acks, recordBytesMax, sink, 0);
-        sender.uses(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
+        sender.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
         if (lane != null) {
-            lane.kick();
+            lane.flush();
         }
     }
 
     /** The value, or null after the records were rejected with the error. */
-    private static <T> @Nullable T orRefuse(
-            Answer<T> answer, Deliveries sink, int firstTag, int count) {
-        return switch (answer) {
-            case Answer.Given<T>(T value) -> value;
-            case Answer.Refused<T>(Rejected why) -> {
-                sink.refused(firstTag, count, why);
+    private static <T> @Nullable T orReject(
+            CallResult<T> response, Deliveries sink, int firstTag, int count) {
+        return switch (response) {
+            case CallResult.Success<T>(T value) -> value;
+            case CallResult.Failure<T>(Rejection why) -> {
+                sink.rejected(firstTag, count, why);
                 yield null;
             }
         };
     }
 
     /** The current record form of the topic. Rejected while its schemas are unknown. */
-    public Answer<RecordForm> form(TopicImage topic) {
+    public CallResult<RecordForm> form(TopicImage topic) {
         return forms.of(topic);
     }
 
     /** For one batch, or null if the topic's keys need no lookup. */
     public @Nullable StableKeys stableKeys(TopicImage topic, RecordForm form) {
         KeyVersions versions = form.keyVersions();
-        return versions.areSeveral() ? new StableKeys(storedKeys, topic, versions) : null;
+        return versions.hasSeveralEncodings() ? new StableKeys(storedKeys, topic, versions) : null;
     }
 
     /** A copy of the record with the partition that it would currently go to. */
-    public Answer<NewRecord> placed(TopicImage topic, NewRecord record) {
+    public CallResult<NewRecord> placed(TopicImage topic, NewRecord record) {
         // The partition follows from the stored key. An invalid record is rejected when it is sent.
-        Answer<NewRecord> stored = Answer.of(record);
-        if (forms.of(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
-                && form.encode(record) instanceof Answer.Given<NewRecord>(var encoded)) {
+        CallResult<NewRecord> stored = CallResult.of(record);
+        if (forms.of(topic) instanceof CallResult.Success<RecordForm>(RecordForm form)
+                && form.encode(record) instanceof CallResult.Success<NewRecord>(var encoded)) {
             stored = resolve(stableKeys(topic, form), encoded).map(Write::record);
         }
         return stored.map(each -> each.withPartition(partitionOf(topic, each, each.weightBytes())));
@@ -183,11 +184,12 @@ public final class BatchingProducer {
 
     /**
      * Validates, encodes and partitions a record, for a caller that writes it itself.
+     *
      * @param form the topic's record form
      * @param keys see {@link #stableKeys}
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
-    public Answer<NewRecord> admit(
+    public CallResult<NewRecord> admit(
             CallerAccess sender,
             TopicImage topic,
             RecordForm form,
@@ -199,53 +201,54 @@ public final class BatchingProducer {
                 .flatMap(fits -> {
                     int partition = partitionOf(topic, fits, fits.weightBytes());
                     return partition >= topic.partitions().size()
-                            ? Answer.refused(noSuchPartition(topic, partition))
-                            : Answer.of(fits.withPartition(partition));
+                            ? CallResult.failure(noSuchPartition(topic, partition))
+                            : CallResult.of(fits.withPartition(partition));
                 });
     }
 
     /** The record as the topic stores it, or the reason why it is rejected for this sender. */
-    private static Answer<Write> stored(
+    private static CallResult<Write> stored(
             CallerAccess sender,
             TopicImage topic,
             RecordForm form,
             @Nullable StableKeys keys,
             NewRecord record,
             int recordBytesMax) {
-        Rejected objection = form.objection(sender, record);
-        if (objection != null) {
-            return Answer.refused(objection);
+        Rejection rejection = form.denial(sender, record);
+        if (rejection != null) {
+            return CallResult.failure(rejection);
         }
-        Answer<Write> stored =
+        CallResult<Write> stored =
                 switch (form.encode(record)) {
-                    case Answer.Given<NewRecord>(NewRecord encoded) -> resolve(keys, encoded);
-                    case Answer.Refused<NewRecord>(Rejected why) -> Answer.refused(why);
+                    case CallResult.Success<NewRecord>(NewRecord encoded) -> resolve(keys, encoded);
+                    case CallResult.Failure<NewRecord>(Rejection why) -> CallResult.failure(why);
                 };
-        long bytes = stored instanceof Answer.Given<Write>(var it) ? it.record().batchBytes() : 0;
+        long bytes =
+                stored instanceof CallResult.Success<Write>(var it) ? it.record().batchBytes() : 0;
         return bytes > recordBytesMax
-                ? Answer.refused(tooLarge(topic, bytes, recordBytesMax))
+                ? CallResult.failure(tooLarge(topic, bytes, recordBytesMax))
                 : stored;
     }
 
-    private static Answer<Write> resolve(@Nullable StableKeys keys, NewRecord encoded) {
-        return keys == null ? Answer.of(new Write(encoded, List.of())) : keys.resolve(encoded);
+    private static CallResult<Write> resolve(@Nullable StableKeys keys, NewRecord encoded) {
+        return keys == null ? CallResult.of(new Write(encoded, List.of())) : keys.resolve(encoded);
     }
 
     private @Nullable PartitionLane append(
             TopicImage topic,
-            Answer<Write> stored,
-            Acks acks,
+            CallResult<Write> stored,
+            ProduceAcks acks,
             int recordBytesMax,
             Deliveries sink,
             int tag) {
-        Write write = orRefuse(stored, sink, tag, 1);
+        Write write = orReject(stored, sink, tag, 1);
         if (write == null) {
             return null;
         }
         for (NewRecord tombstone : write.otherTombstones()) {
-            Rejected failure = writeNow(topic, tombstone, recordBytesMax);
+            Rejection failure = writeNow(topic, tombstone, recordBytesMax);
             if (failure != null) {
-                sink.refused(tag, 1, failure);
+                sink.rejected(tag, 1, failure);
                 return null;
             }
         }
@@ -253,11 +256,11 @@ public final class BatchingProducer {
     }
 
     /** Waits for the acknowledgement, and returns the failure or null. */
-    private @Nullable Rejected writeNow(TopicImage topic, NewRecord record, int recordBytesMax) {
+    private @Nullable Rejection writeNow(TopicImage topic, NewRecord record, int recordBytesMax) {
         var delivery = new AwaitedDeliveries(1);
-        PartitionLane lane = append(topic, record, Acks.ALL, recordBytesMax, delivery, 0);
+        PartitionLane lane = append(topic, record, ProduceAcks.ALL, recordBytesMax, delivery, 0);
         if (lane != null) {
-            lane.kick();
+            lane.flush();
         }
         return delivery.awaitFailure();
     }
@@ -265,24 +268,24 @@ public final class BatchingProducer {
     private @Nullable PartitionLane append(
             TopicImage topic,
             NewRecord record,
-            Acks acks,
+            ProduceAcks acks,
             int recordBytesMax,
             Deliveries sink,
             int tag) {
         // The broker would reject the whole batch, with the records of other senders.
-        Rejected invalid = topics.objection(topic.name(), record, clock.nowMs());
+        Rejection invalid = topics.rejection(topic.name(), record, clock.nowMs());
         if (invalid != null) {
-            sink.refused(tag, 1, invalid);
+            sink.rejected(tag, 1, invalid);
             return null;
         }
         int weight = record.weightBytes();
         int partition = partitionOf(topic, record, weight);
         if (partition >= topic.partitions().size()) {
-            sink.refused(tag, 1, noSuchPartition(topic, partition));
+            sink.rejected(tag, 1, noSuchPartition(topic, partition));
             return null;
         }
         if (!budget.take(weight)) {
-            sink.refused(tag, 1, bufferFull());
+            sink.rejected(tag, 1, bufferFull());
             return null;
         }
         PartitionLane lane = lane(new TopicPartition(topic.name(), partition), acks);
@@ -301,7 +304,7 @@ public final class BatchingProducer {
                         .choose(topic, weight);
     }
 
-    private PartitionLane lane(TopicPartition partition, Acks acks) {
+    private PartitionLane lane(TopicPartition partition, ProduceAcks acks) {
         return lanes.computeIfAbsent(new LaneKey(partition, acks), this::newLane);
     }
 
@@ -334,7 +337,7 @@ public final class BatchingProducer {
      * wait for its own records should then do so, because records are rejected when the memory is
      * full.
      */
-    public boolean isCrowded() {
+    public boolean isHalfFull() {
         return budget.takenBytes() > budget.limitBytes() / 2;
     }
 
@@ -343,8 +346,8 @@ public final class BatchingProducer {
         return budget.takenBytes();
     }
 
-    private Rejected bufferFull() {
-        return new Rejected(
+    private Rejection bufferFull() {
+        return new Rejection(
                 ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "the gateway is buffering "
                         + budget.takenBytes()
@@ -354,8 +357,8 @@ public final class BatchingProducer {
     }
 
     /** The rejection of a record that is too large for its topic. */
-    public static Rejected tooLarge(TopicImage topic, long weight, int limit) {
-        return new Rejected(
+    public static Rejection tooLarge(TopicImage topic, long weight, int limit) {
+        return new Rejection(
                 ErrorCode.MESSAGE_TOO_LARGE,
                 "the record has "
                         + weight
@@ -366,8 +369,8 @@ public final class BatchingProducer {
                         + ": send a smaller record, or increase the topic's max.message.bytes (and segment.bytes, if lower)");
     }
 
-    private static Rejected noSuchPartition(TopicImage topic, int partition) {
-        return new Rejected(
+    private static Rejection noSuchPartition(TopicImage topic, int partition) {
+        return new Rejection(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                 "topic "
                         + topic.name()

@@ -20,7 +20,7 @@ final class ByteBudget {
         return true;
     }
 
-    void giveBack(long bytes) {
+    void release(long bytes) {
         takenBytes.addAndGet(-bytes);
     }
 

@@ -1,15 +1,15 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.produce.ProducerSeats.Seat;
+import io.taffrail.gateway.produce.ProducerIdPool.PooledProducer;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -17,7 +17,7 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
-import io.taffrail.protocol.records.Sequence;
+import io.taffrail.protocol.records.ProducerSequence;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.nio.ByteBuffer;
@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 public final class ConditionalProducer {
 
     private final ConditionalWriter writer;
-    private final ProducerSeats seats;
+    private final ProducerIdPool producerIds;
     private final ProducerLimits limits;
     private final Clock clock;
     private final ClusterMetadata metadata;
@@ -48,7 +48,7 @@ public final class ConditionalProducer {
         this.metadata = metadata;
         this.scheduler = scheduler;
         this.writer = writer;
-        this.seats = new ProducerSeats(admin::newProducerId);
+        this.producerIds = new ProducerIdPool(admin::newProducerId);
         this.limits = limits;
         this.clock = clock;
     }
@@ -56,32 +56,33 @@ public final class ConditionalProducer {
     /**
      * Sends a record, and retries during leader changes. It is never written twice, or to another
      * topic of the same name. An appended record is reported with its stored timestamp.
+     *
      * @param sender the caller, who is authorized to write to the topic
      * @param form the topic's record form, which the record already has
      * @param record must specify its partition
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
-    public CompletableFuture<Answer<AppendOutcome>> send(
+    public CompletableFuture<CallResult<AppendOutcome>> send(
             CallerAccess sender,
             TopicImage topic,
             RecordForm form,
             NewRecord record,
             int recordBytesMax,
             AppendCondition condition) {
-        Rejected objection = form.objection(sender, record);
-        if (objection == null && record.batchBytes() > recordBytesMax) {
-            objection = BatchingProducer.tooLarge(topic, record.batchBytes(), recordBytesMax);
+        Rejection rejection = form.denial(sender, record);
+        if (rejection == null && record.batchBytes() > recordBytesMax) {
+            rejection = BatchingProducer.tooLarge(topic, record.batchBytes(), recordBytesMax);
         }
-        if (objection != null) {
-            return CompletableFuture.completedFuture(Answer.refused(objection));
+        if (rejection != null) {
+            return CompletableFuture.completedFuture(CallResult.failure(rejection));
         }
-        sender.uses(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
+        sender.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
         return new Sending(topic, record, condition).begin();
     }
 
     /** Removes the state of deleted topics. */
     public void keepOnly(Predicate<String> topicExists) {
-        seats.keepOnly(topicExists);
+        producerIds.keepOnly(topicExists);
     }
 
     /** The sequential attempts for one record. */
@@ -101,18 +102,20 @@ public final class ConditionalProducer {
             this.condition = condition;
         }
 
-        CompletableFuture<Answer<AppendOutcome>> begin() {
-            return seats.take(partition)
-                    .thenCompose(
-                            taken -> taken.thenRequest(seat -> send(seat, batch(record, seat))));
+        CompletableFuture<CallResult<AppendOutcome>> begin() {
+            return producerIds
+                    .take(partition)
+                    .thenCompose(taken ->
+                            taken.thenRequest(pooled -> send(pooled, batch(record, pooled))));
         }
 
-        private CompletableFuture<Answer<AppendOutcome>> send(Seat seat, ByteBuffer batch) {
+        private CompletableFuture<CallResult<AppendOutcome>> send(
+                PooledProducer pooled, ByteBuffer batch) {
             MetadataImage image = metadata.image();
             TopicImage topic = image.topic(partition.topic());
             if (topic == null || !topic.id().equals(topicId)) {
                 return CompletableFuture.completedFuture(
-                        Answer.refused(
+                        CallResult.failure(
                                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic " + partition.topic() + " was deleted during the write"));
             }
@@ -123,46 +126,51 @@ public final class ConditionalProducer {
             return writer.appendIf(partition, batch, current, limits.requestTimeoutMs())
                     .thenCompose(response ->
                             response.fold(
-                                    outcome -> finish(seat, outcome),
-                                    why -> onRejected(seat, batch, why)));
+                                    outcome -> finish(pooled, outcome),
+                                    why -> onRejected(pooled, batch, why)));
         }
 
-        private CompletableFuture<Answer<AppendOutcome>> onRejected(
-                Seat seat, ByteBuffer batch, Rejected why) {
+        private CompletableFuture<CallResult<AppendOutcome>> onRejected(
+                PooledProducer pooled, ByteBuffer batch, Rejection why) {
             return switch (attempts.onRejected(why.reason(), clock.nowMs())) {
-                case RETRY -> scheduler.after(attempts.backoffMs(), () -> send(seat, batch));
+                case RETRY -> scheduler.after(attempts.backoffMs(), () -> send(pooled, batch));
                 case NEW_PRODUCER -> scheduler.after(attempts.backoffMs(), this::begin);
-                case DONE -> finish(seat, new AppendOutcome.Appended(-1, -1));
+                case DONE -> finish(pooled, new AppendOutcome.Appended(-1, -1));
                 case FAIL -> {
-                    releaseUnused(seat);
-                    yield CompletableFuture.completedFuture(Answer.refused(attempts.failure(why)));
+                    releaseUnused(pooled);
+                    yield CompletableFuture.completedFuture(
+                            CallResult.failure(attempts.failure(why)));
                 }
             };
         }
 
-        private CompletableFuture<Answer<AppendOutcome>> finish(Seat seat, AppendOutcome outcome) {
+        private CompletableFuture<CallResult<AppendOutcome>> finish(
+                PooledProducer pooled, AppendOutcome outcome) {
             if (!(outcome instanceof AppendOutcome.Appended(long offset, long timeMs))) {
-                releaseUnused(seat);
-                return CompletableFuture.completedFuture(Answer.of(outcome));
+                releaseUnused(pooled);
+                return CompletableFuture.completedFuture(CallResult.of(outcome));
             }
-            seats.giveBack(partition, new Seat(seat.producer(), Sequence.plus(seat.sequence(), 1)));
+            producerIds.release(
+                    partition,
+                    new PooledProducer(
+                            pooled.producer(), ProducerSequence.plus(pooled.sequence(), 1)));
             return CompletableFuture.completedFuture(
-                    Answer.of(
+                    CallResult.of(
                             new AppendOutcome.Appended(
                                     offset, timeMs < 0 ? record.timestampMs() : timeMs)));
         }
 
         /** After an unknown outcome, the next sequence of the producer is unknown too. */
-        private void releaseUnused(Seat seat) {
+        private void releaseUnused(PooledProducer pooled) {
             if (!attempts.isUncertain()) {
-                seats.giveBack(partition, seat);
+                producerIds.release(partition, pooled);
             }
         }
     }
 
-    private static ByteBuffer batch(NewRecord record, Seat seat) {
+    private static ByteBuffer batch(NewRecord record, PooledProducer pooled) {
         var batch = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
-        batch.producer(seat.producer().id(), seat.producer().epoch(), seat.sequence());
+        batch.producer(pooled.producer().id(), pooled.producer().epoch(), pooled.sequence());
         batch.append(record.timestampMs(), record.key(), record.value(), record.headers());
         return batch.build();
     }

@@ -6,8 +6,8 @@ import io.taffrail.gateway.schema.StoredKeys.StoredKey;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
+import io.taffrail.schema.SchemaIdPrefix;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A record to produce.
+ *
  * @param value null for a tombstone
  * @param partition the requested partition, or {@link #ANY_PARTITION}
  * @param timestampMs the record's timestamp
@@ -107,10 +108,10 @@ public record NewRecord(
         SchemaHeader header = schemaHeader(isKey);
         if (header != null && encoder.isNamedBy(header)) {
             int length = header.indexes().remaining();
-            int start = RecordId.SIZE_BYTES + length;
+            int start = SchemaIdPrefix.SIZE_BYTES + length;
             if (start <= data.length
                     && header.indexes()
-                            .equals(ByteBuffer.wrap(data, RecordId.SIZE_BYTES, length))) {
+                            .equals(ByteBuffer.wrap(data, SchemaIdPrefix.SIZE_BYTES, length))) {
                 return withEncoded(isKey, Arrays.copyOfRange(data, start, data.length), headers);
             }
         }

@@ -8,10 +8,10 @@ import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.KnownSchemas.RelatedSchema;
 import io.taffrail.gateway.schema.OnlyEncoded;
 import io.taffrail.schema.Affinity;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
-import io.taffrail.schema.format.GivenData.Notation;
-import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.SchemaIdPrefix;
+import io.taffrail.schema.format.InputEncoder.Notation;
+import io.taffrail.schema.format.SchemaViolation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +23,7 @@ public record OriginalSchemas(KnownSchemas schemas, String topic) {
     /**
      * Returns the same record if it names no schema for the topic or no longer matches it. The
      * topic's latest schema then applies.
+     *
      * @param form the topic's form; another topic's schema must not bypass the topic's own
      */
     NewRecord encode(NewRecord record, boolean isKey, @Nullable DataForm form) {
@@ -43,7 +44,7 @@ public record OriginalSchemas(KnownSchemas schemas, String topic) {
         var encoder = new DataEncoder(schemas, schema);
         try {
             return record.withPrefixed(isKey, encoder.encode(data, origin.notation()), encoder);
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             return record;
         }
     }
@@ -53,14 +54,14 @@ public record OriginalSchemas(KnownSchemas schemas, String topic) {
      */
     private boolean isEncodedNull(DataOrigin origin) {
         KnownSchema schema =
-                origin.schemaId() == RecordId.NONE ? null : schemas.byId(origin.schemaId());
+                origin.schemaId() == SchemaIdPrefix.NONE ? null : schemas.byId(origin.schemaId());
         byte[] json = {'n', 'u', 'l', 'l'};
         try {
             if (schema != null) {
                 schema.schema().codec().encode(json, 0, json.length, 0);
             }
             return schema != null;
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             return false;
         }
     }
@@ -75,7 +76,8 @@ public record OriginalSchemas(KnownSchemas schemas, String topic) {
             return named;
         }
         int id = named == null ? origin.schemaId() : named.id();
-        RelatedSchema related = id == RecordId.NONE ? null : schemas.inTopic(topic, isKey, id);
+        RelatedSchema related =
+                id == SchemaIdPrefix.NONE ? null : schemas.inTopic(topic, isKey, id);
         Affinity needed = hasOwnSchema ? Affinity.TOPIC : Affinity.RECORD;
         return related != null && related.affinity().compareTo(needed) >= 0
                 ? related.schema()

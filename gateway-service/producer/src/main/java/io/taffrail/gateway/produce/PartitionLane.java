@@ -1,13 +1,13 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
-import io.taffrail.protocol.records.Sequence;
+import io.taffrail.protocol.records.ProducerSequence;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -28,10 +28,10 @@ final class PartitionLane {
     /**
      * With this many senders in a batch, a broker request costs as much as a few of their requests.
      */
-    private static final int CROWD = 4;
+    private static final int MANY_SENDERS = 4;
 
     private final TopicPartition partition;
-    private final Acks acks;
+    private final ProduceAcks acks;
     private final PartitionWriter writer;
     private final ProducerIds producerIds;
     private final ByteBudget budget;
@@ -40,10 +40,10 @@ final class PartitionLane {
     private final Loop timers;
     private final Executor afterRequests;
 
-    private final ArrayDeque<GatheringBatch> waiting = new ArrayDeque<>();
+    private final ArrayDeque<AccumulatingBatch> waiting = new ArrayDeque<>();
 
     /** The halves of rejected batches. They are sent first, and accept no additional records. */
-    private final ArrayDeque<GatheringBatch> rejected = new ArrayDeque<>();
+    private final ArrayDeque<AccumulatingBatch> rejected = new ArrayDeque<>();
 
     private boolean isSending;
     private @Nullable ProducerIdentity identity;
@@ -51,7 +51,7 @@ final class PartitionLane {
 
     PartitionLane(
             TopicPartition partition,
-            Acks acks,
+            ProduceAcks acks,
             PartitionWriter writer,
             ProducerIds producerIds,
             ByteBudget budget,
@@ -70,12 +70,12 @@ final class PartitionLane {
         this.afterRequests = afterRequests;
     }
 
-    /** Queues a record that is already counted in the budget. {@link #kick} sends it. */
+    /** Queues a record that is already counted in the budget. {@link #flush} sends it. */
     synchronized void append(
             NewRecord record, Deliveries sink, int tag, int weight, int batchBytesMax) {
-        GatheringBatch last = waiting.peekLast();
+        AccumulatingBatch last = waiting.peekLast();
         if (last == null || !last.append(record, sink, tag, weight)) {
-            var next = new GatheringBatch(batchBytesMax, clock.nowMs());
+            var next = new AccumulatingBatch(batchBytesMax, clock.nowMs());
             // The first record always fits. The broker decides whether it is too large.
             next.append(record, sink, tag, weight);
             waiting.add(next);
@@ -83,8 +83,8 @@ final class PartitionLane {
     }
 
     /** Sends the next batch unless one is in flight. */
-    void kick() {
-        GatheringBatch next;
+    void flush() {
+        AccumulatingBatch next;
         synchronized (this) {
             if (isSending || (waiting.isEmpty() && rejected.isEmpty())) {
                 return;
@@ -99,9 +99,9 @@ final class PartitionLane {
      * @param built the bytes of the batch, if it was sent under another producer id
      */
     private void prepare(
-            GatheringBatch batch, @Nullable ByteBuffer built, AppendAttempts attempts) {
+            AccumulatingBatch batch, @Nullable ByteBuffer built, AppendAttempts attempts) {
         ProducerIdentity known = identity;
-        if (acks == Acks.ALL && known == null) {
+        if (acks == ProduceAcks.ALL && known == null) {
             requestIdentity(batch, built, attempts);
             return;
         }
@@ -116,7 +116,7 @@ final class PartitionLane {
     }
 
     private void requestIdentity(
-            GatheringBatch batch, @Nullable ByteBuffer built, AppendAttempts attempts) {
+            AccumulatingBatch batch, @Nullable ByteBuffer built, AppendAttempts attempts) {
         Runnable again = () -> prepare(batch, built, attempts);
         Consumer<ProducerIdentity> onIdentity =
                 given -> {
@@ -124,18 +124,18 @@ final class PartitionLane {
                     nextSequence = 0;
                     again.run();
                 };
-        Consumer<Rejected> onRejected =
+        Consumer<Rejection> onRejected =
                 why -> {
                     if (attempts.countFailure(clock.nowMs())) {
                         timers.schedule(attempts.backoffMs(), again);
                     } else {
-                        finish(batch, () -> batch.refused(why));
+                        finish(batch, () -> batch.rejected(why));
                     }
                 };
         producerIds.next().thenAccept(response -> response.accept(onIdentity, onRejected));
     }
 
-    private void send(GatheringBatch batch, ByteBuffer bytes, AppendAttempts attempts) {
+    private void send(AccumulatingBatch batch, ByteBuffer bytes, AppendAttempts attempts) {
         writer.produce(partition, bytes, acks, limits.requestTimeoutMs())
                 .thenAccept(response ->
                         response.accept(
@@ -144,7 +144,7 @@ final class PartitionLane {
     }
 
     private void onRejected(
-            GatheringBatch batch, ByteBuffer bytes, AppendAttempts attempts, Rejected why) {
+            AccumulatingBatch batch, ByteBuffer bytes, AppendAttempts attempts, Rejection why) {
         switch (attempts.onRejected(why.reason(), clock.nowMs())) {
             case RETRY -> timers.schedule(attempts.backoffMs(), () -> send(batch, bytes, attempts));
             case NEW_PRODUCER -> {
@@ -159,40 +159,41 @@ final class PartitionLane {
                     split(batch, bytes);
                     return;
                 }
-                finish(batch, () -> batch.refused(attempts.failure(why)));
+                finish(batch, () -> batch.rejected(attempts.failure(why)));
             }
         }
     }
 
     /** The broker rejects a whole batch for one record. Bisection lets only that record fail. */
-    private void split(GatheringBatch batch, ByteBuffer bytes) {
-        List<GatheringBatch> halves = batch.halves(bytes);
+    private void split(AccumulatingBatch batch, ByteBuffer bytes) {
+        List<AccumulatingBatch> halves = batch.halves(bytes);
         synchronized (this) {
             halves.reversed().forEach(rejected::addFirst);
             isSending = false;
         }
-        kick();
+        flush();
     }
 
-    private void succeed(GatheringBatch batch, ByteBuffer bytes, long offset, long appendTimeMs) {
+    private void succeed(
+            AccumulatingBatch batch, ByteBuffer bytes, long offset, long appendTimeMs) {
         if (identity != null) {
-            nextSequence = Sequence.plus(nextSequence, BatchIdentity.recordCount(bytes));
+            nextSequence = ProducerSequence.plus(nextSequence, BatchIdentity.recordCount(bytes));
         }
         finish(batch, () -> batch.delivered(partition.partition(), offset, appendTimeMs));
     }
 
-    private void finish(GatheringBatch batch, Runnable tell) {
-        budget.giveBack(batch.weightBytes);
-        if (batch.runCount() >= CROWD) {
+    private void finish(AccumulatingBatch batch, Runnable report) {
+        budget.release(batch.weightBytes);
+        if (batch.runCount() >= MANY_SENDERS) {
             // While the CPUs are busy with these responses, the next batch grows.
             try {
-                tell.run();
+                report.run();
             } finally {
                 afterRequests.execute(this::sendNext);
             }
         } else {
             sendNext();
-            tell.run();
+            report.run();
         }
     }
 
@@ -200,7 +201,7 @@ final class PartitionLane {
         synchronized (this) {
             isSending = false;
         }
-        kick();
+        flush();
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProducerIds {
 
-    private final Supplier<CompletableFuture<Answer<ProducerIdentity>>> source;
-    private @Nullable CompletableFuture<Answer<ProducerIdentity>> current;
+    private final Supplier<CompletableFuture<CallResult<ProducerIdentity>>> source;
+    private @Nullable CompletableFuture<CallResult<ProducerIdentity>> current;
 
-    ProducerIds(Supplier<CompletableFuture<Answer<ProducerIdentity>>> source) {
+    ProducerIds(Supplier<CompletableFuture<CallResult<ProducerIdentity>>> source) {
         this.source = source;
     }
 
     /**
      * The id for a lane that has none. A lane that abandoned an id must call {@link #forget} first.
      */
-    CompletableFuture<Answer<ProducerIdentity>> next() {
-        CompletableFuture<Answer<ProducerIdentity>> shared;
+    CompletableFuture<CallResult<ProducerIdentity>> next() {
+        CompletableFuture<CallResult<ProducerIdentity>> shared;
         synchronized (this) {
-            if (current == null || isRefused(current)) {
+            if (current == null || hasFailed(current)) {
                 current = source.get();
             }
             shared = current;
@@ -38,7 +38,7 @@ final class ProducerIds {
         current = null;
     }
 
-    private static boolean isRefused(CompletableFuture<Answer<ProducerIdentity>> answer) {
-        return answer.isDone() && answer.join() instanceof Answer.Refused;
+    private static boolean hasFailed(CompletableFuture<CallResult<ProducerIdentity>> response) {
+        return response.isDone() && response.join() instanceof CallResult.Failure;
     }
 }

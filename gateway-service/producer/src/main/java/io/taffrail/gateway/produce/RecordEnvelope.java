@@ -9,8 +9,8 @@ import io.taffrail.gateway.json.Timestamps;
 import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
-import io.taffrail.schema.RecordId;
-import io.taffrail.schema.format.GivenData.Notation;
+import io.taffrail.schema.SchemaIdPrefix;
+import io.taffrail.schema.format.InputEncoder.Notation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ public final class RecordEnvelope {
         public String inText(int linesBefore) {
             return fault == null
                     ? "line " + (linesBefore + 1) + ": " + getMessage()
-                    : "invalid JSON at " + fault.behind(linesBefore, 0);
+                    : "invalid JSON at " + fault.offsetBy(linesBefore, 0);
         }
     }
 
@@ -88,13 +88,13 @@ public final class RecordEnvelope {
 
     /** Reads the fields of an object whose formats are known. */
     public static NewRecord read(
-            JsonObject members, DataFormat keyFormat, DataFormat valueFormat, long nowMs)
+            JsonObject fields, DataFormat keyFormat, DataFormat valueFormat, long nowMs)
             throws Malformed {
-        return read(members, keyFormat, valueFormat, nowMs, "");
+        return read(fields, keyFormat, valueFormat, nowMs, "");
     }
 
     private static NewRecord read(
-            JsonObject members,
+            JsonObject fields,
             DataFormat keyFormat,
             DataFormat valueFormat,
             long nowMs,
@@ -110,36 +110,36 @@ public final class RecordEnvelope {
         boolean hasValue = false;
         Notation keyNotation = Notation.UNSTATED;
         Notation valueNotation = Notation.UNSTATED;
-        int keySchemaId = RecordId.NONE;
-        int valueSchemaId = RecordId.NONE;
-        String stranger = null;
-        while (members.next()) {
-            switch (members.name()) {
+        int keySchemaId = SchemaIdPrefix.NONE;
+        int valueSchemaId = SchemaIdPrefix.NONE;
+        String unknownField = null;
+        while (fields.next()) {
+            switch (fields.name()) {
                 case "key" -> {
-                    key = bytes(members, keyFormat);
-                    keyNotation = notation(members, keyFormat);
+                    key = bytes(fields, keyFormat);
+                    keyNotation = notation(fields, keyFormat);
                     hasKey = true;
                 }
                 case "value" -> {
-                    value = bytes(members, valueFormat);
-                    valueNotation = notation(members, valueFormat);
+                    value = bytes(fields, valueFormat);
+                    valueNotation = notation(fields, valueFormat);
                     hasValue = true;
                 }
-                case "headers" -> headers = headers(members);
-                case "header_list" -> headerList = members.isNull() ? null : headerList(members);
-                case "partition" -> partition = partition(members);
-                case "timestamp" -> timestampMs = members.isNull() ? nowMs : timestamp(members);
+                case "headers" -> headers = headers(fields);
+                case "header_list" -> headerList = fields.isNull() ? null : headerList(fields);
+                case "partition" -> partition = partition(fields);
+                case "timestamp" -> timestampMs = fields.isNull() ? nowMs : timestamp(fields);
                 case "key_format", "value_format" -> {}
                 default -> {
-                    keySchemaId = schemaId(members, "key_schema_id", keySchemaId);
-                    valueSchemaId = schemaId(members, "value_schema_id", valueSchemaId);
-                    boolean isOther = members.name().equals(other);
-                    stranger = stranger == null && !isOther ? members.name() : stranger;
+                    keySchemaId = schemaId(fields, "key_schema_id", keySchemaId);
+                    valueSchemaId = schemaId(fields, "value_schema_id", valueSchemaId);
+                    boolean isOther = fields.name().equals(other);
+                    unknownField = unknownField == null && !isOther ? fields.name() : unknownField;
                 }
             }
         }
         if (!hasValue) {
-            requireMeant(hasKey, stranger);
+            requireTombstone(hasKey, unknownField);
         }
         return new NewRecord(
                 key,
@@ -151,28 +151,29 @@ public final class RecordEnvelope {
                 new DataOrigin(valueNotation, valueSchemaId));
     }
 
-    private static int schemaId(JsonObject member, String name, int otherwise) {
-        Long id = member.name().equals(name) ? member.integer() : null;
+    private static int schemaId(JsonObject field, String name, int otherwise) {
+        Long id = field.name().equals(name) ? field.integer() : null;
         return id != null && id >= 0 && id <= Integer.MAX_VALUE ? id.intValue() : otherwise;
     }
 
-    private static Notation notation(JsonObject member, DataFormat format) {
+    private static Notation notation(JsonObject field, DataFormat format) {
         if (format != DataFormat.AUTO) {
             return format == DataFormat.JSON ? Notation.JSON : Notation.UNSTATED;
         }
-        if (member.isString()) {
+        if (field.isString()) {
             return Notation.STRING;
         }
-        boolean isBytes = member.isObject() && onlyBase64Member(member.object()) != null;
+        boolean isBytes = field.isObject() && onlyBase64Field(field.object()) != null;
         return isBytes ? Notation.UNSTATED : Notation.JSON;
     }
 
     /** Rejects a record without a value, unless it is clearly a tombstone. */
-    private static void requireMeant(boolean hasKey, @Nullable String stranger) throws Malformed {
-        if (stranger != null) {
+    private static void requireTombstone(boolean hasKey, @Nullable String unknownField)
+            throws Malformed {
+        if (unknownField != null) {
             throw new Malformed(
                     "\""
-                            + stranger
+                            + unknownField
                             + "\" is not a record field, and \"value\" is missing: use {\"key\":..,\"value\":..}, with"
                             + " \"value\":null for a tombstone");
         }
@@ -182,33 +183,33 @@ public final class RecordEnvelope {
         }
     }
 
-    static byte @Nullable [] bytes(JsonObject member, DataFormat format) throws Malformed {
-        if (member.isNull()) {
+    static byte @Nullable [] bytes(JsonObject field, DataFormat format) throws Malformed {
+        if (field.isNull()) {
             return null;
         }
         return switch (format) {
-            case JSON, AVRO, JSONSCHEMA, PROTOBUF -> member.raw();
-            case STRING -> member.text().getBytes(StandardCharsets.UTF_8);
-            case BASE64, PLAIN_BASE64, BASE64_AND_JSON -> base64(member.name(), member.text());
+            case JSON, AVRO, JSONSCHEMA, PROTOBUF -> field.raw();
+            case STRING -> field.text().getBytes(StandardCharsets.UTF_8);
+            case BASE64, PLAIN_BASE64, BASE64_AND_JSON -> base64(field.name(), field.text());
             case INT, LONG -> {
-                byte[] number = format.serialize(member.text());
+                byte[] number = format.serialize(field.text());
                 if (number == null) {
                     throw new Malformed(
-                            "\"" + member.name() + "\": " + format.notANumber(member.text()));
+                            "\"" + field.name() + "\": " + format.notANumber(field.text()));
                 }
                 yield number;
             }
             case AUTO -> {
-                if (member.isString()) {
-                    yield member.text().getBytes(StandardCharsets.UTF_8);
+                if (field.isString()) {
+                    yield field.text().getBytes(StandardCharsets.UTF_8);
                 }
-                String encoded = member.isObject() ? onlyBase64Member(member.object()) : null;
-                yield encoded == null ? member.raw() : base64(member.name(), encoded);
+                String encoded = field.isObject() ? onlyBase64Field(field.object()) : null;
+                yield encoded == null ? field.raw() : base64(field.name(), encoded);
             }
         };
     }
 
-    private static @Nullable String onlyBase64Member(JsonObject object) {
+    private static @Nullable String onlyBase64Field(JsonObject object) {
         if (!object.next() || !object.name().equals("base64") || !object.isString()) {
             return null;
         }
@@ -216,26 +217,24 @@ public final class RecordEnvelope {
         return object.next() ? null : encoded;
     }
 
-    private static byte[] base64(String member, String text) throws Malformed {
+    private static byte[] base64(String field, String text) throws Malformed {
         byte[] decoded = LenientBase64.decode(text);
         if (decoded == null) {
             throw new Malformed(
-                    "\""
-                            + member
-                            + "\" is not base64: use A-Z a-z 0-9 + / (or - _), = is optional");
+                    "\"" + field + "\" is not base64: use A-Z a-z 0-9 + / (or - _), = is optional");
         }
         return decoded;
     }
 
-    private static List<RecordHeader> headers(JsonObject member) throws Malformed {
-        if (member.isNull()) {
+    private static List<RecordHeader> headers(JsonObject field) throws Malformed {
+        if (field.isNull()) {
             return List.of();
         }
-        if (!member.isObject()) {
+        if (!field.isObject()) {
             throw new Malformed("\"headers\" is not an object: use {\"name\":\"value\"}");
         }
         List<RecordHeader> headers = new PackedHeaders();
-        JsonObject each = member.object();
+        JsonObject each = field.object();
         while (each.next()) {
             headers.add(new RecordHeader(each.name(), bytes(each, DataFormat.AUTO)));
         }
@@ -243,19 +242,19 @@ public final class RecordEnvelope {
     }
 
     /** Pairs of name and value, which can repeat a name. */
-    private static List<RecordHeader> headerList(JsonObject member) throws Malformed {
+    private static List<RecordHeader> headerList(JsonObject field) throws Malformed {
         var malformed =
                 new Malformed(
                         "\"header_list\" is not an array of pairs: use [[\"name\",\"value\"]]");
-        if (!member.isArray()) {
+        if (!field.isArray()) {
             throw malformed;
         }
         List<RecordHeader> headers = new PackedHeaders();
-        JsonArray pairs = member.array();
+        JsonArray pairs = field.array();
         while (pairs.next()) {
-            JsonObject element = pairs.element(member.name());
+            JsonObject element = pairs.element(field.name());
             JsonArray pair = element.array();
-            if (!element.isArray() || !pair.next() || !pair.element(member.name()).isString()) {
+            if (!element.isArray() || !pair.next() || !pair.element(field.name()).isString()) {
                 throw malformed;
             }
             String name = pair.text();
@@ -270,37 +269,37 @@ public final class RecordEnvelope {
         return headers;
     }
 
-    private static int partition(JsonObject member) throws Malformed {
-        if (member.isNull()) {
+    private static int partition(JsonObject field) throws Malformed {
+        if (field.isNull()) {
             return NewRecord.ANY_PARTITION;
         }
-        Long number = member.integer();
+        Long number = field.integer();
         if (number == null || number < 0 || number > Integer.MAX_VALUE) {
             throw new Malformed(
                     "\"partition\" is "
-                            + member.text()
+                            + field.text()
                             + ": use a non-negative integer, or omit it");
         }
         return number.intValue();
     }
 
-    private static long timestamp(JsonObject member) throws Malformed {
-        Long timestampMs = Timestamps.parse(member.text());
+    private static long timestamp(JsonObject field) throws Malformed {
+        Long timestampMs = Timestamps.parse(field.text());
         // Records that were read without a timestamp have -1.
         if (timestampMs == null || timestampMs < -1) {
             throw new Malformed(
                     "\"timestamp\" is "
-                            + member.text()
+                            + field.text()
                             + ": use milliseconds since the epoch, or a time such as 2026-11-20T10:00:00Z");
         }
         return timestampMs;
     }
 
-    private static DataFormat format(JsonObject member) throws Malformed {
-        DataFormat format = DataFormat.parse(member.text());
+    private static DataFormat format(JsonObject field) throws Malformed {
+        DataFormat format = DataFormat.parse(field.text());
         if (format == null) {
             throw new Malformed(
-                    "\"" + member.name() + "\" is " + member.text() + ": use " + DataFormat.NAMES);
+                    "\"" + field.name() + "\" is " + field.text() + ": use " + DataFormat.NAMES);
         }
         return format;
     }

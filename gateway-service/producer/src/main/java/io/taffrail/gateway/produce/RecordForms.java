@@ -1,6 +1,6 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.DataForm;
 import io.taffrail.gateway.schema.EncodedData;
@@ -8,7 +8,7 @@ import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.OnlyEncoded;
-import io.taffrail.gateway.schema.SchemaNeed;
+import io.taffrail.gateway.schema.SchemaRequirement;
 import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Optional;
@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 /** Looks up the current record form of a topic, once per batch. Thread-safe. */
 final class RecordForms {
 
-    private static final Answer<RecordForm> PLAIN = Answer.of(RecordForm.PLAIN);
+    private static final CallResult<RecordForm> PLAIN = CallResult.of(RecordForm.PLAIN);
 
     private final KnownSchemas schemas;
-    private final Function<String, SchemaNeeds> needs;
+    private final Function<String, SchemaRequirements> needs;
     private final Predicate<String> isCompacted;
     private final ConcurrentHashMap<String, Topic> topics = new ConcurrentHashMap<>();
 
     /** A topic's cached form, which is rebuilt when its schemas or settings change. */
     private static final class Topic {
-        private volatile Last last = new Last(null, SchemaNeeds.NONE, false, PLAIN);
+        private volatile Last last = new Last(null, SchemaRequirements.NONE, false, PLAIN);
     }
 
     /**
@@ -37,16 +37,16 @@ final class RecordForms {
      */
     private record Last(
             @Nullable Object state,
-            SchemaNeeds needs,
+            SchemaRequirements needs,
             boolean isCompacted,
-            Answer<RecordForm> form) {}
+            CallResult<RecordForm> form) {}
 
     /**
      * @param needs the schema requirements of a topic's settings
      */
     RecordForms(
             KnownSchemas schemas,
-            Function<String, SchemaNeeds> needs,
+            Function<String, SchemaRequirements> needs,
             Predicate<String> isCompacted) {
         this.isCompacted = isCompacted;
         this.schemas = schemas;
@@ -54,7 +54,7 @@ final class RecordForms {
     }
 
     /** Rejected while it is unknown whether the topic has schemas. */
-    Answer<RecordForm> of(TopicImage image) {
+    CallResult<RecordForm> of(TopicImage image) {
         if (image.internal()) {
             return PLAIN;
         }
@@ -65,7 +65,7 @@ final class RecordForms {
             topic = topics.computeIfAbsent(image.name(), _ -> new Topic());
         }
         Object state = schemas.state();
-        SchemaNeeds now = needs.apply(image.name());
+        SchemaRequirements now = needs.apply(image.name());
         Last last = topic.last;
         boolean isTable = isCompacted.test(image.name());
         if (state == null
@@ -73,26 +73,26 @@ final class RecordForms {
                 || !last.needs().equals(now)
                 || last.isCompacted() != isTable) {
             last = new Last(state, now, isTable, find(image.name(), now, isTable));
-            if (last.form() instanceof Answer.Given) {
+            if (last.form() instanceof CallResult.Success) {
                 topic.last = last;
             }
         }
         return last.form();
     }
 
-    private Answer<RecordForm> find(String topic, SchemaNeeds now, boolean isTable) {
+    private CallResult<RecordForm> find(String topic, SchemaRequirements now, boolean isTable) {
         TopicSubjects subjects = TopicSubjects.of(topic);
-        Answer<Optional<KnownSchema>> key = schemas.latest(subjects.key());
-        if (!(key instanceof Answer.Given<Optional<KnownSchema>>(var ofKeys))) {
+        CallResult<Optional<KnownSchema>> key = schemas.latest(subjects.key());
+        if (!(key instanceof CallResult.Success<Optional<KnownSchema>>(var ofKeys))) {
             return key.map(_ -> RecordForm.PLAIN);
         }
-        Answer<Optional<KnownSchema>> value = schemas.latest(subjects.value());
-        if (!(value instanceof Answer.Given<Optional<KnownSchema>>(var ofValues))) {
+        CallResult<Optional<KnownSchema>> value = schemas.latest(subjects.value());
+        if (!(value instanceof CallResult.Success<Optional<KnownSchema>>(var ofValues))) {
             return value.map(_ -> RecordForm.PLAIN);
         }
         DataForm values = form(ofValues, now.ofValues(), subjects.value());
         var originals = new OriginalSchemas(schemas, topic);
-        return (isTable ? KeyVersions.of(schemas, topic) : Answer.of(KeyVersions.NONE))
+        return (isTable ? KeyVersions.of(schemas, topic) : CallResult.of(KeyVersions.NONE))
                 .map(versions -> {
                     DataForm keys = form(ofKeys, now.ofKeys(), subjects.key());
                     boolean isPlain = keys == null && values == null;
@@ -100,12 +100,13 @@ final class RecordForms {
                 });
     }
 
-    private @Nullable DataForm form(Optional<KnownSchema> schema, SchemaNeed need, String subject) {
+    private @Nullable DataForm form(
+            Optional<KnownSchema> schema, SchemaRequirement need, String subject) {
         var encoded = new EncodedData(schemas, need, subject);
         if (schema.isPresent()) {
             return new DataEncoder(schema.get(), encoded);
         }
-        return need == SchemaNeed.NONE ? null : new OnlyEncoded(encoded);
+        return need == SchemaRequirement.NONE ? null : new OnlyEncoded(encoded);
     }
 
     /** Removes the forms of deleted topics. */

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.gateway.schema.StoredKeys.Rows;
@@ -30,19 +30,19 @@ public final class StableKeys {
     /** Includes earlier records of the batch, which the index does not have yet. */
     private final Map<ByteBuffer, List<StoredKey>> seen = new HashMap<>();
 
-    private @Nullable Answer<Rows> rows;
+    private @Nullable CallResult<Rows> rows;
 
     /**
      * @param otherTombstones tombstones for the other encodings of a deleted key, to be written
-     * first
+     *     first
      */
     record Write(NewRecord record, List<NewRecord> otherTombstones) {
 
         /** For an atomic write, whose results correspond to its records one to one. */
-        Answer<NewRecord> single() {
+        CallResult<NewRecord> single() {
             return otherTombstones.isEmpty()
-                    ? Answer.of(record)
-                    : Answer.refused(
+                    ? CallResult.of(record)
+                    : CallResult.failure(
                             ErrorCode.INVALID_RECORD,
                             ("the key is stored in %d encodings or partitions, but a tombstone in an"
                                             + " atomic write deletes only one: use DELETE /topics/{topic}/table/{key}")
@@ -57,25 +57,25 @@ public final class StableKeys {
     }
 
     /** Blocks while the index loads. The record must be encoded. */
-    Answer<Write> resolve(NewRecord record) {
+    CallResult<Write> resolve(NewRecord record) {
         byte[] key = record.key();
         if (key == null || record.partition() >= topic.partitions().size()) {
-            return Answer.of(new Write(record, List.of()));
+            return CallResult.of(new Write(record, List.of()));
         }
         ByteBuffer row = versions.identityWith(record.schemaHeader(true), ByteBuffer.wrap(key));
         List<StoredKey> known = seen.get(row);
-        return (known == null ? rows().flatMap(all -> all.find(row.array())) : Answer.of(known))
+        return (known == null ? rows().flatMap(all -> all.find(row.array())) : CallResult.of(known))
                 .map(encodings -> write(record, key, row, encodings));
     }
 
-    private Answer<Rows> rows() {
+    private CallResult<Rows> rows() {
         if (rows == null) {
             rows =
                     stored.open(topic)
                             .fold(
-                                    Answer::of,
+                                    CallResult::of,
                                     why ->
-                                            Answer.refused(
+                                            CallResult.failure(
                                                     why.reason(),
                                                     "the key schema has several versions, so writes need the table index: "
                                                             + why.message()));

@@ -15,7 +15,7 @@ final class StickyPartition {
 
     private final RandomGenerator random;
     private int partition = -1;
-    private int bytesHere;
+    private int partitionBytes;
 
     StickyPartition(RandomGenerator random) {
         this.random = random;
@@ -23,15 +23,17 @@ final class StickyPartition {
 
     synchronized int choose(TopicImage topic, int weightBytes) {
         boolean stays = partition >= 0 && partition < topic.partitions().size();
-        if (!stays || bytesHere >= STICK_BYTES || !topic.partitions().get(partition).hasLeader()) {
-            partition = another(topic);
-            bytesHere = 0;
+        if (!stays
+                || partitionBytes >= STICK_BYTES
+                || !topic.partitions().get(partition).hasLeader()) {
+            partition = chooseRandom(topic);
+            partitionBytes = 0;
         }
-        bytesHere += weightBytes;
+        partitionBytes += weightBytes;
         return partition;
     }
 
-    private int another(TopicImage topic) {
+    private int chooseRandom(TopicImage topic) {
         int[] candidates =
                 topic.partitions().stream()
                         .filter(PartitionImage::hasLeader)

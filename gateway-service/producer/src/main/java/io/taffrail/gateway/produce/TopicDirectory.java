@@ -1,13 +1,13 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.schema.SchemaNeed;
+import io.taffrail.gateway.schema.SchemaRequirement;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.QuotaKey;
@@ -16,8 +16,8 @@ import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -54,24 +54,24 @@ public final class TopicDirectory {
     private record Settings(
             MetadataImage image,
             EffectiveConfigs configs,
-            ConcurrentHashMap<String, TopicRules> ofTopics) {}
+            ConcurrentHashMap<String, RecordConstraints> ofTopics) {}
 
     /** What a topic requires of each record. */
-    private record TopicRules(
+    private record RecordConstraints(
             int recordBytesMax,
             int minInSyncReplicas,
             boolean isCompacted,
             boolean hasOwnTimes,
             long olderMaxMs,
             long newerMaxMs,
-            SchemaNeeds schemas) {}
+            SchemaRequirements schemas) {}
 
     /**
      * @param admin returns an admin client that acts for a caller
      * @param properties settings, under Kafka's names, that apply if the cluster does not set them,
-     * such as {@code auto.create.topics.enable}
+     *     such as {@code auto.create.topics.enable}
      * @param creationTimeoutMs the time allowed to create a topic, and for its partitions to get
-     * leaders
+     *     leaders
      */
     public TopicDirectory(
             ClusterMetadata metadata,
@@ -94,39 +94,39 @@ public final class TopicDirectory {
     }
 
     /** The metadata image, or an error for the client if the metadata has not been loaded yet. */
-    public Answer<MetadataImage> known() {
+    public CallResult<MetadataImage> known() {
         return metadata.known();
     }
 
     /** Returns the topic if the caller may describe it. */
-    public Answer<TopicImage> find(String name, CallerAccess caller) {
-        Rejected objection = caller.objection(Operation.DESCRIBE, ResourceKind.TOPIC, name);
-        return objection == null ? metadata.topic(name) : Answer.refused(objection);
+    public CallResult<TopicImage> find(String name, CallerAccess caller) {
+        Rejection rejection = caller.rejection(Operation.DESCRIBE, ResourceKind.TOPIC, name);
+        return rejection == null ? metadata.topic(name) : CallResult.failure(rejection);
     }
 
     /**
      * Returns the topic if the caller may write to it. If necessary, creates the topic and waits
      * until its partitions have leaders.
      */
-    public Answer<TopicImage> findOrCreate(String name, CallerAccess caller) {
+    public CallResult<TopicImage> findOrCreate(String name, CallerAccess caller) {
         // Authorize first, so that the error does not reveal which topics exist.
-        Rejected objection = caller.objection(Operation.WRITE, ResourceKind.TOPIC, name);
-        if (objection == null) {
-            objection = StateTopics.writeObjection(name);
+        Rejection rejection = caller.rejection(Operation.WRITE, ResourceKind.TOPIC, name);
+        if (rejection == null) {
+            rejection = StateTopics.writeRejection(name);
         }
-        if (objection == null) {
-            objection = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        if (rejection == null) {
+            rejection = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
         }
-        if (objection != null) {
-            return Answer.refused(objection);
+        if (rejection != null) {
+            return CallResult.failure(rejection);
         }
         TopicImage topic = metadata.image().topic(name);
         if (topic != null) {
-            return Answer.of(topic);
+            return CallResult.of(topic);
         }
-        Optional<String> ofName = TopicNames.objection(name);
+        Optional<String> ofName = TopicNames.violation(name);
         if (ofName.isPresent()) {
-            return Answer.refused(ErrorCode.INVALID_TOPIC_EXCEPTION, ofName.get());
+            return CallResult.failure(ErrorCode.INVALID_TOPIC_EXCEPTION, ofName.get());
         }
         return isCreationAllowed() ? create(name, caller) : metadata.topic(name);
     }
@@ -135,7 +135,7 @@ public final class TopicDirectory {
      * The current state of the topic. During an upload it can gain partitions, or be deleted and
      * recreated.
      */
-    public Answer<TopicImage> refresh(TopicImage earlier) {
+    public CallResult<TopicImage> refresh(TopicImage earlier) {
         return metadata.topic(earlier.name());
     }
 
@@ -159,7 +159,7 @@ public final class TopicDirectory {
     }
 
     /** The topic's schema validation requirements. */
-    public SchemaNeeds schemaNeeds(String topic) {
+    public SchemaRequirements schemaNeeds(String topic) {
         return rules(topic).schemas();
     }
 
@@ -167,10 +167,10 @@ public final class TopicDirectory {
      * Returns why the topic would reject the record, or null. The broker would reject the whole
      * batch.
      */
-    public @Nullable Rejected objection(String topic, NewRecord record, long nowMs) {
-        TopicRules rules = rules(topic);
+    public @Nullable Rejection rejection(String topic, NewRecord record, long nowMs) {
+        RecordConstraints rules = rules(topic);
         if (rules.isCompacted() && record.key() == null) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_RECORD,
                     "topic " + topic + " is compacted and the record has no key");
         }
@@ -178,7 +178,7 @@ public final class TopicDirectory {
         boolean isTimely = ageMs <= rules.olderMaxMs() && -ageMs <= rules.newerMaxMs();
         return isTimely || !rules.hasOwnTimes()
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.INVALID_TIMESTAMP,
                         "timestamp "
                                 + record.timestampMs()
@@ -192,12 +192,12 @@ public final class TopicDirectory {
         return current().configs();
     }
 
-    private TopicRules rules(String topic) {
+    private RecordConstraints rules(String topic) {
         Settings now = current();
-        TopicRules known = now.ofTopics().get(topic);
+        RecordConstraints known = now.ofTopics().get(topic);
         if (known == null) {
             known =
-                    new TopicRules(
+                    new RecordConstraints(
                             Math.min(
                                     now.configs().topicInt(topic, TopicConfigs.MAX_MESSAGE_BYTES),
                                     now.configs().topicInt(topic, TopicConfigs.SEGMENT_BYTES)),
@@ -212,7 +212,7 @@ public final class TopicDirectory {
                                     .topicLong(topic, TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
                             now.configs()
                                     .topicLong(topic, TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS),
-                            new SchemaNeeds(
+                            new SchemaRequirements(
                                     need(
                                             now.configs(),
                                             topic,
@@ -228,9 +228,9 @@ public final class TopicDirectory {
         return known;
     }
 
-    private static SchemaNeed need(
+    private static SchemaRequirement need(
             EffectiveConfigs configs, String topic, String validation, String strategy) {
-        return SchemaNeed.of(
+        return SchemaRequirement.of(
                 configs.topicBoolean(topic, validation), configs.topicText(topic, strategy));
     }
 
@@ -250,45 +250,46 @@ public final class TopicDirectory {
     }
 
     /** As in Kafka, requires the CREATE permission on the topic or the cluster. */
-    private Answer<TopicImage> create(String name, CallerAccess caller) {
-        if (caller.objectionOnCluster(Operation.CREATE) != null) {
-            Rejected objection = caller.objection(Operation.CREATE, ResourceKind.TOPIC, name);
-            if (objection != null) {
-                return Answer.refused(objection);
+    private CallResult<TopicImage> create(String name, CallerAccess caller) {
+        if (caller.rejectionOnCluster(Operation.CREATE) != null) {
+            Rejection rejection = caller.rejection(Operation.CREATE, ResourceKind.TOPIC, name);
+            if (rejection != null) {
+                return CallResult.failure(rejection);
             }
         }
-        ClusterAdmin asked = admin.apply(caller.now());
+        ClusterAdmin client = admin.apply(caller.now());
         var topic = new NewTopic(name, -1, (short) -1, Map.of(), Map.of());
         long begunNs = clock.nanoTime();
         while (true) {
-            if (!(asked.createTopic(topic, false).join() instanceof Answer.Refused<Done> refused)) {
+            if (!(client.createTopic(topic, false).join()
+                    instanceof CallResult.Failure<Done> rejected)) {
                 return await(name);
             }
-            Rejected why = refused.rejected();
+            Rejection why = rejected.rejected();
             if (why.reason() == ErrorCode.TOPIC_ALREADY_EXISTS) {
                 // Another request created it, or this request did and the response was lost.
                 return await(name);
             }
             long waitedMs = (clock.nanoTime() - begunNs) / 1_000_000;
-            if (!isControllerAway(why) || waitedMs >= creationTimeoutMs) {
-                return Answer.refused(why);
+            if (!isControllerUnavailable(why) || waitedMs >= creationTimeoutMs) {
+                return CallResult.failure(why);
             }
             LockSupport.parkNanos(RETRY_NS);
         }
     }
 
     /** No controller responds during an election, so the request is retried. */
-    private static boolean isControllerAway(Rejected why) {
+    private static boolean isControllerUnavailable(Rejection why) {
         return why.reason() == ErrorCode.NETWORK_EXCEPTION
                 || why.reason() == ErrorCode.NOT_CONTROLLER;
     }
 
-    private Answer<TopicImage> await(String name) {
+    private CallResult<TopicImage> await(String name) {
         metadata.await(image -> ready(image, name) != null, creationTimeoutMs).join();
         TopicImage topic = ready(metadata.image(), name);
         return topic != null
-                ? Answer.of(topic)
-                : Answer.refused(
+                ? CallResult.of(topic)
+                : CallResult.failure(
                         ErrorCode.LEADER_NOT_AVAILABLE,
                         "topic "
                                 + name

@@ -9,6 +9,7 @@ import java.util.Map;
 
 /**
  * Records and offsets that are committed atomically.
+ *
  * @param records the records, each with its partition set
  * @param nextOffsets by group, the next offset to read in each partition
  * @param members by group, the committing member; a group without one is not fenced

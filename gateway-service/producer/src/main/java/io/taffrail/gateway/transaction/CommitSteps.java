@@ -2,22 +2,23 @@ package io.taffrail.gateway.transaction;
 
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Callbacks for the steps of {@link GroupCommit}. Called on the event loop. Each write is completed
- * exactly once.
+ * Callbacks for the steps of {@link TransactionBatcher}. Called on the event loop. Each write is
+ * completed exactly once.
  */
 public interface CommitSteps<W extends WaitingWrite> {
 
     /**
      * A transactional id was initialized, so its earlier transactions are committed or aborted.
+     *
      * @param ready must be run when writes may proceed
      */
-    void begun(Runnable ready);
+    void initialized(Runnable ready);
 
     /** The number of spare ids that each transactional id can use while it is blocked. */
     int spareIds();
@@ -30,29 +31,32 @@ public interface CommitSteps<W extends WaitingWrite> {
 
     /**
      * Called when all records have been written.
-     * @param places the record positions of each write
+     *
+     * @param positions the record positions of each write
      * @return additional records to write in the same transaction, or null
      */
-    @Nullable PartitionRecords last(List<W> group, List<Places> places, ProducerIdentity producer);
+    @Nullable PartitionRecords last(
+            List<W> group, List<RecordPositions> positions, ProducerIdentity producer);
 
     /**
      * Called when the last records have been written.
+     *
      * @param mayCommit receives false to retry the writes; they are also retried if it receives no
-     * result
+     *     result
      */
     void confirm(List<W> group, PartitionRecords last, Consumer<Boolean> mayCommit);
 
     /**
      * @param last the result of {@link #last}
      */
-    void committed(List<W> group, List<Places> places, @Nullable PartitionRecords last);
+    void committed(List<W> group, List<RecordPositions> positions, @Nullable PartitionRecords last);
 
     /** No part of the write is committed. */
-    void refused(W write, Rejected why);
+    void rejected(W write, Rejection why);
 
     /**
      * It is unknown whether the writes are committed. The next producer identity is initialized
      * only after that is decided.
      */
-    void undecided(List<W> group, Rejected why);
+    void undecided(List<W> group, Rejection why);
 }

@@ -38,11 +38,11 @@ final class GatheredWrites {
                         .add(record.record(), write, i);
             }
             // If two writes commit an offset for the same partition, the later one wins.
-            AtomicWrite asked = writes.get(write);
-            asked.nextOffsets()
+            AtomicWrite current = writes.get(write);
+            current.nextOffsets()
                     .forEach((group, offsets) ->
                             nextOffsets
-                                    .computeIfAbsent(asked.committer(group), _ -> new HashMap<>())
+                                    .computeIfAbsent(current.committer(group), _ -> new HashMap<>())
                                     .putAll(offsets));
         }
         partitions.values().forEach(PartitionRecords::finish);
@@ -57,14 +57,15 @@ final class GatheredWrites {
     }
 
     /** The record positions of each write. Valid once all records are written. */
-    List<Places> places() {
-        List<Places> places =
-                writes.stream().map(write -> new Places(write.records().size())).toList();
+    List<RecordPositions> positions() {
+        List<RecordPositions> positions =
+                writes.stream().map(write -> new RecordPositions(write.records().size())).toList();
         for (PartitionRecords part : partitions.values()) {
             int partition = part.partition().partition();
             part.forEach((write, record, offset, logAppendTimeMs) -> {
                 long ownMs = writes.get(write).records().get(record).record().timestampMs();
-                places.get(write)
+                positions
+                        .get(write)
                         .set(
                                 record,
                                 partition,
@@ -72,6 +73,6 @@ final class GatheredWrites {
                                 logAppendTimeMs < 0 ? ownMs : logAppendTimeMs);
             });
         }
-        return places;
+        return positions;
     }
 }

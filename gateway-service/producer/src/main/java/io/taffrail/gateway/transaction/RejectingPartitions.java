@@ -1,8 +1,8 @@
 package io.taffrail.gateway.transaction;
 
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +18,21 @@ final class RejectingPartitions {
 
     private final Map<TopicPartition, Pause> pauses = new HashMap<>();
 
-    private record Pause(Rejected why, long startNs, long lengthNs) {}
+    private record Pause(Rejection why, long startNs, long lengthNs) {}
 
-    void onTrouble(Trouble trouble, long nowNs) {
-        TopicPartition partition = trouble.partition();
-        if (partition == null || trouble.why().reason() != ErrorCode.KAFKA_STORAGE_ERROR) {
+    void onFailure(TransactionFailure failure, long nowNs) {
+        TopicPartition partition = failure.partition();
+        if (partition == null || failure.why().reason() != ErrorCode.KAFKA_STORAGE_ERROR) {
             return;
         }
         pauses.values().removeIf(pause -> nowNs - pause.startNs() > 2 * PAUSE_NS_MAX);
         Pause last = pauses.get(partition);
         long lengthNs = last == null ? PAUSE_NS_MIN : Math.min(4 * last.lengthNs(), PAUSE_NS_MAX);
-        pauses.put(partition, new Pause(trouble.why(), nowNs, lengthNs));
+        pauses.put(partition, new Pause(failure.why(), nowNs, lengthNs));
     }
 
     /** The partition's last rejection, or null if a write may be attempted. */
-    @Nullable Rejected rejection(TopicPartition partition, long nowNs) {
+    @Nullable Rejection rejection(TopicPartition partition, long nowNs) {
         Pause pause = pauses.get(partition);
         return pause == null || nowNs - pause.startNs() >= pause.lengthNs() ? null : pause.why();
     }

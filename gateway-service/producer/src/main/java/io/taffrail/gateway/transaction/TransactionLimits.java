@@ -2,6 +2,7 @@ package io.taffrail.gateway.transaction;
 
 /**
  * The limits of transactions.
+ *
  * @param waitingBytesMax the memory limit for writes that wait for a transaction
  * @param requestTimeoutMs how long a leader may wait for its followers
  * @param deliveryTimeoutMs how long a write is retried before its sender gets an error

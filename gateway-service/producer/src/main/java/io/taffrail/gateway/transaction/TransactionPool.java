@@ -1,11 +1,11 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.transaction.Trouble.Kind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.transaction.TransactionFailure.Kind;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,7 +24,7 @@ public final class TransactionPool {
     private static final int RETRY_MS = 50;
 
     private final TransactionPorts ports;
-    private final GroupCommit<Write> commits;
+    private final TransactionBatcher<Write> commits;
 
     /**
      * @param nodeId the id of this gateway
@@ -32,7 +32,7 @@ public final class TransactionPool {
     public TransactionPool(TransactionPorts ports, int nodeId) {
         this.ports = ports;
         this.commits =
-                new GroupCommit<>(
+                new TransactionBatcher<>(
                         ports,
                         IntStream.range(0, IDS)
                                 .mapToObj(i -> "taffrail-gateway-" + nodeId + "-" + i)
@@ -42,11 +42,14 @@ public final class TransactionPool {
     }
 
     private static final class Write extends WaitingWrite {
-        final CompletableFuture<Answer<Places>> answer;
+        final CompletableFuture<CallResult<RecordPositions>> result;
 
-        Write(AtomicWrite write, long untilNs, CompletableFuture<Answer<Places>> answer) {
+        Write(
+                AtomicWrite write,
+                long untilNs,
+                CompletableFuture<CallResult<RecordPositions>> result) {
             super(write, untilNs);
-            this.answer = answer;
+            this.result = result;
         }
     }
 
@@ -54,23 +57,24 @@ public final class TransactionPool {
      * Completes when the whole write is visible to {@code read_committed} consumers, or when none
      * of it will be committed. REQUEST_TIMED_OUT means that the result is unknown.
      */
-    public CompletableFuture<Answer<Places>> write(AtomicWrite write) {
-        var answer = new CompletableFuture<Answer<Places>>();
-        var waiting = new Write(write, ports.inMs(ports.limits().deliveryTimeoutMs()), answer);
+    public CompletableFuture<CallResult<RecordPositions>> write(AtomicWrite write) {
+        var result = new CompletableFuture<CallResult<RecordPositions>>();
+        var waiting =
+                new Write(write, ports.deadlineAfterMs(ports.limits().deliveryTimeoutMs()), result);
         boolean isTaken = ports.loop().offer(() -> commits.add(waiting));
         if (!isTaken) {
-            answer.complete(
-                    Answer.refused(
+            result.complete(
+                    CallResult.failure(
                             ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                             "the gateway has too many pending transactions: retry in a second"));
         }
-        return answer;
+        return result;
     }
 
     private final class Steps implements CommitSteps<Write> {
 
         @Override
-        public void begun(Runnable ready) {
+        public void initialized(Runnable ready) {
             ready.run();
         }
 
@@ -96,37 +100,39 @@ public final class TransactionPool {
 
         @Override
         public @Nullable PartitionRecords last(
-                List<Write> group, List<Places> places, ProducerIdentity producer) {
+                List<Write> group, List<RecordPositions> positions, ProducerIdentity producer) {
             return null;
         }
 
         @Override
         public void committed(
-                List<Write> group, List<Places> places, @Nullable PartitionRecords last) {
+                List<Write> group,
+                List<RecordPositions> positions,
+                @Nullable PartitionRecords last) {
             for (int i = 0; i < group.size(); i++) {
-                group.get(i).answer.complete(Answer.of(places.get(i)));
+                group.get(i).result.complete(CallResult.of(positions.get(i)));
             }
         }
 
         @Override
-        public void refused(Write write, Rejected why) {
-            boolean isRetriable = Trouble.kind(why.reason()) == Kind.RETRIABLE;
-            if (isRetriable && !ports.isOver(write.untilNs())) {
+        public void rejected(Write write, Rejection why) {
+            boolean isRetriable = TransactionFailure.kind(why.reason()) == Kind.RETRIABLE;
+            if (isRetriable && !ports.hasPassed(write.untilNs())) {
                 ports.loop().schedule(RETRY_MS, () -> commits.add(write));
             } else {
-                write.answer.complete(Answer.refused(why));
+                write.result.complete(CallResult.failure(why));
             }
         }
 
         @Override
-        public void undecided(List<Write> group, Rejected why) {
+        public void undecided(List<Write> group, Rejection why) {
             var unknown =
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.REQUEST_TIMED_OUT,
                             "it is not known whether the transaction was committed ("
                                     + why.message()
                                     + "): check for its records before you retry, or send such requests with an Idempotency-Key");
-            group.forEach(write -> write.answer.complete(Answer.refused(unknown)));
+            group.forEach(write -> write.result.complete(CallResult.failure(unknown)));
         }
     }
 }

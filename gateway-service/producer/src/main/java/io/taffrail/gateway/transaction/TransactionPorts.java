@@ -2,7 +2,7 @@ package io.taffrail.gateway.transaction;
 
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.function.LongConsumer;
@@ -11,6 +11,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * The gateway services that transactions depend on.
+ *
  * @param loop runs all transactions
  * @param limits the timeouts, and the memory limit for queued writes
  * @param batchBytesMax the {@code max.message.bytes} of a topic
@@ -29,16 +30,16 @@ public record TransactionPorts(
     static final long NS_PER_MS = 1_000_000;
 
     /** Whether the write may succeed later, in this transaction or in another. */
-    public static boolean mayRunAgain(Rejected why) {
-        return Trouble.kind(why.reason()) != Trouble.Kind.FINAL;
+    public static boolean isRetriable(Rejection why) {
+        return TransactionFailure.kind(why.reason()) != TransactionFailure.Kind.FINAL;
     }
 
     /** The monotonic time, in nanoseconds, that many milliseconds from now. */
-    public long inMs(long ms) {
+    public long deadlineAfterMs(long ms) {
         return clock.nanoTime() + ms * NS_PER_MS;
     }
 
-    boolean isOver(long untilNs) {
+    boolean hasPassed(long untilNs) {
         return clock.nanoTime() - untilNs >= 0;
     }
 }

@@ -23,7 +23,7 @@ public final class TransactionReader {
     private static final String RECORDS = "{\"records\":[{\"topic\":\"name\",\"value\":..},..]}";
     private static final String OFFSETS =
             "{\"offsets\":{\"group\":[{\"topic\":\"name\",\"partition\":0,\"offset\":42},..]}}";
-    private static final Set<String> PLACE = Set.of("topic", "partition", "offset");
+    private static final Set<String> OFFSET_FIELDS = Set.of("topic", "partition", "offset");
 
     /** The maximum length of a string in the records of the offsets topic. */
     private static final int GROUP_BYTES_MAX = Short.MAX_VALUE;
@@ -50,14 +50,14 @@ public final class TransactionReader {
         return write;
     }
 
-    private static List<TopicRecord> records(byte[] bytes, JsonObject member, long nowMs) {
-        if (!member.isArray()) {
+    private static List<TopicRecord> records(byte[] bytes, JsonObject field, long nowMs) {
+        if (!field.isArray()) {
             throw new IllegalArgumentException("\"records\" is not an array: use " + RECORDS);
         }
         List<TopicRecord> records = new ArrayList<>();
-        JsonArray each = member.array();
+        JsonArray each = field.array();
         // One record beyond the limit is enough for the write to be rejected.
-        while (records.size() <= Admission.RECORDS_MAX && each.next()) {
+        while (records.size() <= AtomicWriteValidator.RECORDS_MAX && each.next()) {
             try {
                 var record = RecordEnvelope.parse(bytes, each.start(), each.end(), nowMs, "topic");
                 records.add(new TopicRecord(topic(bytes, each, records.size()), record));
@@ -70,22 +70,22 @@ public final class TransactionReader {
     }
 
     private static String topic(byte[] bytes, JsonArray record, int number) {
-        var members = new JsonObject(bytes, record.start(), record.end());
-        while (members.next()) {
-            if (members.name().equals("topic") && members.isString()) {
-                return members.text();
+        var fields = new JsonObject(bytes, record.start(), record.end());
+        while (fields.next()) {
+            if (fields.name().equals("topic") && fields.isString()) {
+                return fields.text();
             }
         }
         throw new IllegalArgumentException(
                 "record " + number + " has no topic: use {\"topic\":\"name\",\"value\":..}");
     }
 
-    private static Map<String, Map<TopicPartition, Long>> offsets(byte[] bytes, JsonObject member) {
-        if (!member.isObject()) {
+    private static Map<String, Map<TopicPartition, Long>> offsets(byte[] bytes, JsonObject field) {
+        if (!field.isObject()) {
             throw new IllegalArgumentException("\"offsets\" is not an object: use " + OFFSETS);
         }
         Map<String, Map<TopicPartition, Long>> byGroup = new HashMap<>();
-        JsonObject groups = member.object();
+        JsonObject groups = field.object();
         int count = 0;
         while (groups.next()) {
             int nameBytes = groups.name().getBytes(StandardCharsets.UTF_8).length;
@@ -109,7 +109,7 @@ public final class TransactionReader {
                             "the transaction has more than %d offsets, which is the limit: commit them in several requests"
                                     .formatted(OFFSETS_MAX));
                 }
-                place(bytes, each, next);
+                readOffset(bytes, each, next);
             }
             if (!next.isEmpty()) {
                 byGroup.put(groups.name(), next);
@@ -118,7 +118,7 @@ public final class TransactionReader {
         return byGroup;
     }
 
-    private static void place(byte[] bytes, JsonArray at, Map<TopicPartition, Long> next) {
+    private static void readOffset(byte[] bytes, JsonArray at, Map<TopicPartition, Long> next) {
         if (!at.isObject()) {
             throw new IllegalArgumentException(
                     "offset " + at.text() + " is not an object: use " + OFFSETS);
@@ -126,18 +126,19 @@ public final class TransactionReader {
         String topic = null;
         long partition = -1;
         long offset = -1;
-        var members = new JsonObject(bytes, at.start(), at.end());
-        while (members.next()) {
-            switch (members.name()) {
-                case "topic" -> topic = members.isString() ? members.text() : null;
-                case "partition" -> partition = number(members);
-                case "offset" -> offset = number(members);
+        var fields = new JsonObject(bytes, at.start(), at.end());
+        while (fields.next()) {
+            switch (fields.name()) {
+                case "topic" -> topic = fields.isString() ? fields.text() : null;
+                case "partition" -> partition = number(fields);
+                case "offset" -> offset = number(fields);
                 default ->
                         throw new IllegalArgumentException(
                                 "unknown field \""
-                                        + members.name()
+                                        + fields.name()
                                         + "\" in an offset: use "
-                                        + String.join(", ", PLACE.stream().sorted().toList()));
+                                        + String.join(
+                                                ", ", OFFSET_FIELDS.stream().sorted().toList()));
             }
         }
         if (topic == null || partition < 0 || partition > Integer.MAX_VALUE || offset < 0) {
@@ -155,8 +156,8 @@ public final class TransactionReader {
         next.merge(new TopicPartition(topic, (int) partition), offset + 1, Math::max);
     }
 
-    private static long number(JsonObject member) {
-        Long number = member.integer();
+    private static long number(JsonObject field) {
+        Long number = field.integer();
         return number == null ? -1 : number;
     }
 }

@@ -10,14 +10,14 @@ public final class TransactionResults {
     private TransactionResults() {}
 
     /** {@code "results":[{"topic":..,"partition":..,"offset":..,"timestamp":".."},..]}. */
-    public static void append(JsonBytes out, List<TopicRecord> records, Places places) {
+    public static void append(JsonBytes out, List<TopicRecord> records, RecordPositions positions) {
         out.ascii("\"results\":[");
         var time = new IsoTime();
-        for (int i = 0; i < places.count(); i++) {
+        for (int i = 0; i < positions.count(); i++) {
             out.ascii(i == 0 ? "{\"topic\":" : ",{\"topic\":").string(records.get(i).topic());
-            out.ascii(",\"partition\":").number(places.partition(i));
-            out.ascii(",\"offset\":").number(places.offset(i)).ascii(",\"timestamp\":");
-            time.write(out, places.timestampMs(i));
+            out.ascii(",\"partition\":").number(positions.partition(i));
+            out.ascii(",\"offset\":").number(positions.offset(i)).ascii(",\"timestamp\":");
+            time.write(out, positions.timestampMs(i));
             out.raw((byte) '}');
         }
         out.raw((byte) ']');

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.transaction.Ended.Result;
-import io.taffrail.gateway.transaction.Trouble.Kind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.transaction.TransactionEnd.Result;
+import io.taffrail.gateway.transaction.TransactionFailure.Kind;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class TransactionRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRun.class);
-    private static final int PATIENCE_MS = 300;
+    private static final int RETRY_WINDOW_MS = 300;
     private static final Backoff BACKOFF = new Backoff(2, 100);
 
     private final TransactionPorts ports;
@@ -33,15 +33,15 @@ final class TransactionRun {
     private final ProducerIdentity producer;
     private final GatheredWrites work;
     private final Last last;
-    private final Consumer<Ended> onEnd;
-    private final long patientUntilNs;
+    private final Consumer<TransactionEnd> onEnd;
+    private final long retryUntilNs;
 
-    private int unanswered;
+    private int pendingResponses;
     private boolean isLastSent;
     private boolean isDecided;
     private boolean isAbandoned;
-    private boolean isOver;
-    private @Nullable Trouble trouble;
+    private boolean isEnded;
+    private @Nullable TransactionFailure failure;
 
     /**
      * Supplies the records that are written last, because they contain the positions of all others.
@@ -61,25 +61,25 @@ final class TransactionRun {
             ProducerIdentity producer,
             GatheredWrites work,
             Last last,
-            Consumer<Ended> onEnd) {
+            Consumer<TransactionEnd> onEnd) {
         this.ports = ports;
         this.id = id;
         this.producer = producer;
         this.work = work;
         this.last = last;
         this.onEnd = onEnd;
-        this.patientUntilNs = ports.inMs(PATIENCE_MS);
+        this.retryUntilNs = ports.deadlineAfterMs(RETRY_WINDOW_MS);
     }
 
     /** Handles a rejection that is not retried. */
     @FunctionalInterface
-    private interface OnRefused {
+    private interface OnRejected {
 
         /**
          * @param isRepeated whether the request was sent before, and may therefore have taken
-         * effect
+         *     effect
          */
-        void accept(Rejected why, boolean isRepeated);
+        void accept(Rejection why, boolean isRepeated);
     }
 
     /**
@@ -95,51 +95,52 @@ final class TransactionRun {
             write();
             return;
         }
-        ports.transactions().add(id, producer, partitions).thenAccept(_ -> goOn(this::write));
+        ports.transactions().add(id, producer, partitions).thenAccept(_ -> runOnLoop(this::write));
     }
 
     private void write() {
-        unanswered = work.partitions().size() + work.nextOffsets().size();
-        if (unanswered == 0) {
+        pendingResponses = work.partitions().size() + work.nextOffsets().size();
+        if (pendingResponses == 0) {
             // An empty batch still stores its idempotency key.
             sendLast();
             return;
         }
-        ports.loop().schedule(PATIENCE_MS, this::watch);
+        ports.loop().schedule(RETRY_WINDOW_MS, this::watch);
         work.partitions().forEach(part -> send(part, 0));
         work.nextOffsets()
                 .forEach((committer, offsets) ->
-                        ask(
+                        sendWithRetries(
                                 () ->
                                         ports.transactions()
                                                 .commitOffsets(id, producer, committer, offsets),
-                                patientUntilNs,
-                                _ -> onAnswered(),
-                                (why, _) -> onTrouble(new Trouble(why, null, committer))));
+                                retryUntilNs,
+                                _ -> onResponse(),
+                                (why, _) ->
+                                        onFailure(new TransactionFailure(why, null, committer))));
     }
 
     /** A paused or partitioned leader never responds, but the cluster detects its absence. */
     private void watch() {
-        if (isLastSent || isOver || unanswered == 0) {
+        if (isLastSent || isEnded || pendingResponses == 0) {
             return;
         }
         for (PartitionRecords part : work.partitions()) {
             if (ports.isUnwritable().test(part.partition())) {
                 isAbandoned = true;
-                trouble = Trouble.ofUnwritable(part.partition());
-                abort(trouble);
+                failure = TransactionFailure.ofUnwritable(part.partition());
+                abort(failure);
                 return;
             }
         }
-        ports.loop().schedule(PATIENCE_MS, this::watch);
+        ports.loop().schedule(RETRY_WINDOW_MS, this::watch);
     }
 
     private void send(PartitionRecords part, int batch) {
-        if (batch == part.batchCount() || trouble != null) {
-            onAnswered();
+        if (batch == part.batchCount() || failure != null) {
+            onResponse();
             return;
         }
-        ask(
+        sendWithRetries(
                 () ->
                         ports.transactions()
                                 .produce(
@@ -147,27 +148,27 @@ final class TransactionRun {
                                         part.partition(),
                                         part.batch(batch),
                                         ports.limits().requestTimeoutMs()),
-                patientUntilNs,
+                retryUntilNs,
                 at -> {
                     part.written(batch, at);
                     send(part, batch + 1);
                 },
-                (why, _) -> onTrouble(new Trouble(why, part.partition(), null)));
+                (why, _) -> onFailure(new TransactionFailure(why, part.partition(), null)));
     }
 
-    private void onTrouble(Trouble met) {
+    private void onFailure(TransactionFailure cause) {
         // Keep the first error, because later ones may be its consequences.
-        trouble = trouble == null ? met : trouble;
-        onAnswered();
+        failure = failure == null ? cause : failure;
+        onResponse();
     }
 
-    private void onAnswered() {
-        unanswered--;
-        if (unanswered > 0 || isAbandoned) {
+    private void onResponse() {
+        pendingResponses--;
+        if (pendingResponses > 0 || isAbandoned) {
             return;
         }
-        if (trouble != null) {
-            abort(trouble);
+        if (failure != null) {
+            abort(failure);
         } else if (isLastSent) {
             confirm();
         } else {
@@ -182,7 +183,7 @@ final class TransactionRun {
             commit();
         } else {
             part.finish();
-            unanswered = 1;
+            pendingResponses = 1;
             send(part, 0);
         }
     }
@@ -203,93 +204,99 @@ final class TransactionRun {
             commit();
         } else {
             abort(
-                    Trouble.ofAll(
-                            new Rejected(
+                    TransactionFailure.ofAll(
+                            new Rejection(
                                     ErrorCode.TRANSACTION_ABORTABLE,
                                     "another gateway may have written the same idempotency key: retry")));
         }
     }
 
     private void commit() {
-        ask(
+        sendWithRetries(
                 () -> ports.transactions().end(id, producer, true),
-                ports.inMs(ports.limits().deliveryTimeoutMs()),
-                next -> end(new Ended(Result.COMMITTED, next, null)),
+                ports.deadlineAfterMs(ports.limits().deliveryTimeoutMs()),
+                next -> end(new TransactionEnd(Result.COMMITTED, next, null)),
                 (why, isRepeated) -> {
                     // A lost response may have reported success.
                     boolean isKnown =
                             why.reason() == ErrorCode.TRANSACTION_ABORTABLE
-                                    || !isRepeated && Trouble.kind(why.reason()) != Kind.RETRIABLE;
+                                    || !isRepeated
+                                            && TransactionFailure.kind(why.reason())
+                                                    != Kind.RETRIABLE;
                     end(
-                            new Ended(
+                            new TransactionEnd(
                                     isKnown ? Result.ABORTED : Result.UNKNOWN,
                                     null,
-                                    Trouble.ofAll(why)));
+                                    TransactionFailure.ofAll(why)));
                 });
     }
 
-    private void abort(Trouble why) {
+    private void abort(TransactionFailure why) {
         if (why.kind() == Kind.OF_TRANSACTION) {
             // The next initialization of the id aborts it.
-            end(new Ended(Result.ABORTED, null, why));
+            end(new TransactionEnd(Result.ABORTED, null, why));
             return;
         }
         if (isBlockedBy(why)) {
             // The response would wait for a marker that cannot be written.
-            long untilNs = ports.inMs(ports.limits().deliveryTimeoutMs());
-            ask(
+            long untilNs = ports.deadlineAfterMs(ports.limits().deliveryTimeoutMs());
+            sendWithRetries(
                     () -> ports.transactions().end(id, producer, false),
                     untilNs,
                     _ -> {},
                     (_, _) -> {});
-            end(new Ended(Result.BLOCKED, null, why));
+            end(new TransactionEnd(Result.BLOCKED, null, why));
             return;
         }
-        ask(
+        sendWithRetries(
                 () -> ports.transactions().end(id, producer, false),
-                patientUntilNs,
-                next -> end(new Ended(Result.ABORTED, next, why)),
-                (_, _) -> end(new Ended(Result.ABORTED, null, why)));
+                retryUntilNs,
+                next -> end(new TransactionEnd(Result.ABORTED, next, why)),
+                (_, _) -> end(new TransactionEnd(Result.ABORTED, null, why)));
     }
 
-    private boolean isBlockedBy(Trouble met) {
-        TopicPartition partition = met.partition();
+    private boolean isBlockedBy(TransactionFailure cause) {
+        TopicPartition partition = cause.partition();
         return partition != null
-                && (met.why().reason() == ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND
+                && (cause.why().reason() == ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND
                         || ports.isUnwritable().test(partition));
     }
 
-    private <T> void ask(
-            Supplier<CompletableFuture<Answer<T>>> request,
+    private <T> void sendWithRetries(
+            Supplier<CompletableFuture<CallResult<T>>> request,
             long untilNs,
-            Consumer<T> onGiven,
-            OnRefused onRefused) {
-        ask(request, untilNs, onGiven, onRefused, 0);
+            Consumer<T> onSuccess,
+            OnRejected onFinalError) {
+        sendWithRetries(request, untilNs, onSuccess, onFinalError, 0);
     }
 
-    private <T> void ask(
-            Supplier<CompletableFuture<Answer<T>>> request,
+    private <T> void sendWithRetries(
+            Supplier<CompletableFuture<CallResult<T>>> request,
             long untilNs,
-            Consumer<T> onGiven,
-            OnRefused onRefused,
+            Consumer<T> onSuccess,
+            OnRejected onFinalError,
             int attemptsBefore) {
-        Runnable again = () -> ask(request, untilNs, onGiven, onRefused, attemptsBefore + 1);
-        Consumer<Rejected> onRejected =
+        Runnable again =
+                () ->
+                        sendWithRetries(
+                                request, untilNs, onSuccess, onFinalError, attemptsBefore + 1);
+        Consumer<Rejection> onRejected =
                 why -> {
-                    if (why.reason().isRetriable() && !ports.isOver(untilNs)) {
+                    if (why.reason().isRetriable() && !ports.hasPassed(untilNs)) {
                         ports.loop().schedule(BACKOFF.delayMs(attemptsBefore + 1), again);
                     } else {
-                        onRefused.accept(why, attemptsBefore > 0);
+                        onFinalError.accept(why, attemptsBefore > 0);
                     }
                 };
-        request.get().thenAccept(response -> goOn(() -> response.accept(onGiven, onRejected)));
+        request.get()
+                .thenAccept(response -> runOnLoop(() -> response.accept(onSuccess, onRejected)));
     }
 
     /**
      * Runs a step on the loop. An unexpected exception ends the transaction, because its producer
      * would otherwise stay busy forever.
      */
-    private void goOn(Runnable step) {
+    private void runOnLoop(Runnable step) {
         ports.loop()
                 .execute(() -> {
                     try {
@@ -297,17 +304,19 @@ final class TransactionRun {
                     } catch (RuntimeException bug) {
                         LOG.error("unexpected error in a transaction of {}", id, bug);
                         var why =
-                                new Rejected(
+                                new Rejection(
                                         ErrorCode.UNKNOWN_SERVER_ERROR,
                                         "internal error in the gateway; see its log");
-                        end(new Ended(Result.UNKNOWN, null, Trouble.ofAll(why)));
+                        end(
+                                new TransactionEnd(
+                                        Result.UNKNOWN, null, TransactionFailure.ofAll(why)));
                     }
                 });
     }
 
-    private void end(Ended how) {
-        if (!isOver) {
-            isOver = true;
+    private void end(TransactionEnd how) {
+        if (!isEnded) {
+            isEnded = true;
             onEnd.accept(how);
         }
     }

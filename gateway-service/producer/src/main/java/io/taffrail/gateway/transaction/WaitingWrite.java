@@ -8,7 +8,7 @@ public abstract class WaitingWrite {
     private final long untilNs;
 
     /** The number of failed transactions that included this write. */
-    int losses;
+    int failedTransactions;
 
     /**
      * @param untilNs the deadline, in monotonic time

@@ -5,7 +5,7 @@ import static io.taffrail.gateway.idempotency.Gateways.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryTransactions.Committed;
 import io.taffrail.gateway.transaction.VirtualTime;
 import java.util.ArrayList;
@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clients that repeat their requests until they have an answer, while gateways are killed between
- * any two steps, keys change hands, and requests and answers are lost.
+ * Clients retry until they get a response, while gateways are killed between any two steps, keys
+ * change owners, and requests and responses are lost.
  */
 class ExactlyOnceTest {
 
@@ -29,7 +29,7 @@ class ExactlyOnceTest {
     private static final int PATIENCE_MS = 4_000;
     private static final int TRANSACTION_TIMEOUT_MS = 7_000;
 
-    /** Sends one record under one key until it is told where the record is. */
+    /** Sends one record with one key until it gets the record's position. */
     private static final class Client {
         final String key;
         final Gateways gateways;
@@ -59,15 +59,15 @@ class ExactlyOnceTest {
             gateways.gateway(running.get(random.nextInt(running.size())))
                     .writes
                     .write(Gateways.key(key, "x"), Gateways.order(key))
-                    .thenAccept(answer -> loop.execute(() -> take(present, answer)));
+                    .thenAccept(response -> loop.execute(() -> take(present, response)));
             loop.schedule(PATIENCE_MS, () -> again(present));
         }
 
-        private void take(int of, Answer<Written> answer) {
-            if (answer instanceof Answer.Given<Written>(Written written)) {
+        private void take(int of, CallResult<Written> response) {
+            if (response instanceof CallResult.Success<Written>(Written written)) {
                 if (!isDone()) {
                     offsets.add(written.places().offset(0));
-                    // The first answer was lost, as far as the client knows.
+                    // Retries as if the first response had been lost.
                     again(attempt);
                 }
             } else {
@@ -91,7 +91,7 @@ class ExactlyOnceTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void eachRecordIsWrittenOnceAndWhereItsClientsWereTold(long seed) {
+    void eachRecordIsWrittenOnceAtTheReportedPosition(long seed) {
         var random = new Random(seed);
         try (var gateways = new Gateways(random, 0.1)) {
             if (seed % 2 == 0) {

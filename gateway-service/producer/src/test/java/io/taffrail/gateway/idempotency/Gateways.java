@@ -2,7 +2,7 @@ package io.taffrail.gateway.idempotency;
 
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.link.MemoryCluster;
@@ -37,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Gateways over one cluster in memory, each with its own view of it, in virtual time. */
+/** Gateways on one in-memory cluster, each with its own view of the metadata, in virtual time. */
 final class Gateways implements AutoCloseable {
 
     static final int FIRST = 1000;
@@ -66,13 +66,13 @@ final class Gateways implements AutoCloseable {
         cluster.addTopic(CoordinatedTopics.TRANSACTION_STATE, 3);
     }
 
-    /** A gateway from its start to its death. */
+    /** One run of a gateway, from its start until it is killed. */
     final class Gateway implements ClusterMetadata {
         final VirtualTime.SteppedLoop loop = time.new SteppedLoop();
-        final KeyShards shards;
+        final IdempotencyPartitions shards;
         final IdempotentWrites writes;
 
-        /** Whether it no longer learns of changes. */
+        /** Whether it no longer receives metadata changes. */
         boolean isCutOff;
 
         private MetadataImage known = cluster.image();
@@ -88,7 +88,7 @@ final class Gateways implements AutoCloseable {
                             partition -> unwritable.contains(partition.topic()),
                             _ -> {});
             shards =
-                    new KeyShards(
+                    new IdempotencyPartitions(
                             ports,
                             cluster,
                             id,
@@ -121,29 +121,29 @@ final class Gateways implements AutoCloseable {
         }
     }
 
-    /** What a dead gateway does not answer is told after some seconds. */
+    /** A request to a dead gateway fails after a few seconds. */
     private KeyedWrites passedOn() {
         return (gateway, write, _) -> {
-            var answer = new CompletableFuture<Answer<KeyedOutcome>>();
-            Answer<KeyedOutcome> lost =
-                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "lost by the test");
+            var response = new CompletableFuture<CallResult<KeyedOutcome>>();
+            CallResult<KeyedOutcome> lost =
+                    CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "lost by the test");
             wires.schedule(
                     random.nextInt(3),
                     () -> {
                         Gateway to = running.get(gateway);
                         if (to == null) {
-                            answer.complete(lost);
+                            response.complete(lost);
                         } else {
                             to.shards
                                     .submit(write)
                                     .thenAccept(given ->
                                             wires.schedule(
                                                     random.nextInt(3),
-                                                    () -> answer.complete(given)));
-                            wires.schedule(3_000, () -> answer.complete(lost));
+                                                    () -> response.complete(given)));
+                            wires.schedule(3_000, () -> response.complete(lost));
                         }
                     });
-            return answer;
+            return response;
         };
     }
 
@@ -157,7 +157,7 @@ final class Gateways implements AutoCloseable {
         return gateway;
     }
 
-    /** Between two steps, whatever it was doing. */
+    /** Kills the gateway between two steps of whatever it is doing. */
     void kill(int id) {
         running.remove(id).loop.close();
     }
@@ -170,7 +170,10 @@ final class Gateways implements AutoCloseable {
         return running.get(id);
     }
 
-    /** The controller gives a shard of the transactions, and with it the keys, to that gateway. */
+    /**
+     * Assigns a transaction state partition, and with it the keys, to the gateway, as the
+     * controller does.
+     */
     void assign(int shard, int gateway) {
         TopicImage state = cluster.image().topic(CoordinatedTopics.TRANSACTION_STATE);
         PartitionImage partition = state.partitions().get(shard);
@@ -197,9 +200,9 @@ final class Gateways implements AutoCloseable {
                 ORDERS.topic(), List.of(new NewRecord(bytes, bytes, List.of(), 0, 5)));
     }
 
-    Answer<Written> outcome(CompletableFuture<Answer<Written>> answer) {
-        time.runUntil(answer::isDone);
-        return answer.join();
+    CallResult<Written> outcome(CompletableFuture<CallResult<Written>> response) {
+        time.runUntil(response::isDone);
+        return response.join();
     }
 
     @Override

@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryTransactions.Committed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.protocol.wire.KeyedWrite;
 import java.lang.foreign.MemorySegment;
@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Keys at gateways that live, over a network that loses nothing. */
+/** Idempotency keys without gateway failures or message loss. */
 class IdempotentWritesTest {
 
     private final Gateways gateways = new Gateways(new Random(1), 0);
@@ -42,27 +42,27 @@ class IdempotentWritesTest {
         gateways.close();
     }
 
-    private Written written(Answer<Written> answer) {
-        return switch (answer) {
-            case Answer.Given<Written>(Written written) -> written;
-            case Answer.Refused<Written>(Rejected why) ->
+    private Written written(CallResult<Written> response) {
+        return switch (response) {
+            case CallResult.Success<Written>(Written written) -> written;
+            case CallResult.Failure<Written>(Rejection why) ->
                     throw new AssertionError("refused: " + why);
         };
     }
 
-    private Rejected refusal(Answer<Written> answer) {
-        return switch (answer) {
-            case Answer.Given<Written> given -> throw new AssertionError("written: " + given);
-            case Answer.Refused<Written>(Rejected why) -> why;
+    private Rejection rejection(CallResult<Written> response) {
+        return switch (response) {
+            case CallResult.Success<Written> given -> throw new AssertionError("written: " + given);
+            case CallResult.Failure<Written>(Rejection why) -> why;
         };
     }
 
-    private Answer<Written> write(Gateways.Gateway at, String key, String request) {
+    private CallResult<Written> write(Gateways.Gateway at, String key, String request) {
         return gateways.outcome(at.writes.write(key(key, request), order(key)));
     }
 
     @Test
-    void aRepeatedRequestGetsTheFirstAnswerAtAnyGateway() {
+    void aRetryGetsTheFirstResponseAtAnyGateway() {
         Gateways.Gateway one = gateways.start(FIRST);
         Gateways.Gateway other = gateways.start(FIRST + 1);
 
@@ -79,7 +79,7 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void theNextOwnerKnowsTheKeysOfTheOneBefore() {
+    void theNextOwnerLoadsItsPredecessorsKeys() {
         Gateways.Gateway one = gateways.start(FIRST);
         Written first = written(write(one, "a", "x"));
         gateways.kill(FIRST);
@@ -103,24 +103,24 @@ class IdempotentWritesTest {
         var unused = next.writes.find(key("b", "x"));
         gateways.time.runUntil(() -> known.isDone() && unused.isDone());
 
-        assertThat(known.join().map(Optional::isPresent)).isEqualTo(Answer.of(true));
-        assertThat(unused.join().map(Optional::isPresent)).isEqualTo(Answer.of(false));
+        assertThat(known.join().map(Optional::isPresent)).isEqualTo(CallResult.of(true));
+        assertThat(unused.join().map(Optional::isPresent)).isEqualTo(CallResult.of(false));
         assertThat(written(write(next, "b", "y")).isRepeated()).isFalse();
     }
 
     @Test
-    void aKeyIsGoodForOneRequestOnly() {
+    void aKeyIsValidForOneRequestOnly() {
         Gateways.Gateway one = gateways.start(FIRST);
         written(write(one, "a", "x"));
 
-        Rejected why = refusal(write(one, "a", "another body"));
+        Rejection why = rejection(write(one, "a", "another body"));
 
         assertThat(why.reason()).isEqualTo(ErrorCode.INVALID_RECORD);
         assertThat(gateways.transactions.committed(ORDERS)).hasSize(1);
     }
 
     @Test
-    void aRequestWaitsForTheOneWithItsKeyAndGetsItsAnswer() {
+    void aRequestWaitsForAConcurrentOneWithItsKeyAndGetsItsResponse() {
         Gateways.Gateway one = gateways.start(FIRST);
         var first = one.writes.write(key("a", "x"), order("a"));
         var second = one.writes.write(key("a", "x"), order("a"));
@@ -132,13 +132,13 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void aRequestWaitsShortlyForASlowOneAndIsToldToComeAgain() {
+    void aRequestWaitsBrieflyForASlowOneAndThenGetsARetriableError() {
         Gateways.Gateway one = gateways.start(FIRST);
         written(write(one, "before", "x"));
         gateways.network.slowDown(900);
         var first = one.writes.write(key("a", "x"), order("a"));
 
-        Rejected why = refusal(write(one, "a", "x"));
+        Rejection why = rejection(write(one, "a", "x"));
 
         assertThat(why.reason()).isEqualTo(ErrorCode.DUPLICATE_RESOURCE);
         assertThat(first.isDone()).isFalse();
@@ -146,15 +146,15 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void requestsThatComeTogetherShareTransactions() {
+    void concurrentRequestsShareTransactions() {
         Gateways.Gateway one = gateways.start(FIRST);
         written(write(one, "first", "x"));
         int before = gateways.cluster.batches(ORDERS).size();
-        List<CompletableFuture<Answer<Written>>> answers = new ArrayList<>();
+        List<CompletableFuture<CallResult<Written>>> responses = new ArrayList<>();
         for (int i = 0; i < 400; i++) {
-            answers.add(one.writes.write(key("k" + i, "x"), order("k" + i)));
+            responses.add(one.writes.write(key("k" + i, "x"), order("k" + i)));
         }
-        answers.forEach(answer -> written(gateways.outcome(answer)));
+        responses.forEach(response -> written(gateways.outcome(response)));
 
         assertThat(gateways.transactions.committed(ORDERS)).hasSize(401);
         assertThat(gateways.cluster.batches(ORDERS).size() - before)
@@ -163,7 +163,7 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void aKeyWhoseTimeIsOverWritesAgain() {
+    void anExpiredKeyWritesAgain() {
         gateways.retentionMs = 10_000;
         Gateways.Gateway one = gateways.start(FIRST);
         written(write(one, "a", "x"));
@@ -192,26 +192,26 @@ class IdempotentWritesTest {
         gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
         Gateways.Gateway one = gateways.start(FIRST);
         written(write(one, "first", "x"));
-        List<CompletableFuture<Answer<Written>>> answers = new ArrayList<>();
+        List<CompletableFuture<CallResult<Written>>> responses = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            answers.add(one.writes.write(key("k" + i, "x"), order("k" + i)));
+            responses.add(one.writes.write(key("k" + i, "x"), order("k" + i)));
         }
-        answers.forEach(gateways::outcome);
+        responses.forEach(gateways::outcome);
 
         assertThat(gateways.transactions.committed(ORDERS).size())
                 .isBetween(2, IdempotencyTopic.PARTITIONS * 16);
     }
 
     @Test
-    void aFullTableRefusesNewKeysAndRepeatsTheOldOnes() {
+    void aFullTableRejectsNewKeysAndReplaysExistingOnes() {
         gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
         Gateways.Gateway one = gateways.start(FIRST);
-        List<Answer<Written>> answers = new ArrayList<>();
+        List<CallResult<Written>> responses = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            answers.add(write(one, "k" + i, "x"));
+            responses.add(write(one, "k" + i, "x"));
         }
 
-        Rejected why = refusal(answers.getLast());
+        Rejection why = rejection(responses.getLast());
 
         assertThat(why.reason()).isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
         assertThat(why.message()).contains("increase the gateway's heap");
@@ -246,7 +246,7 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void aFullTableForgetsTheOldestKeysButNoneOfTheLastHour() {
+    void aFullTableEvictsTheOldestKeysButNoneOfTheLastHour() {
         gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
         Gateways.Gateway one = gateways.start(FIRST);
         for (int i = 0; i < 200; i++) {
@@ -262,7 +262,7 @@ class IdempotentWritesTest {
     }
 
     @Test
-    void withFilesNoKeyIsForgottenEarlyAndAFullDiskIsAnError() {
+    void withFilesNoKeyIsEvictedEarlyAndAFullDiskIsAnError() {
         boolean[] isFull = {false};
         gateways.keyBytesMax = 0;
         gateways.fileBytesMax = 1 << 20;
@@ -279,12 +279,12 @@ class IdempotentWritesTest {
         isFull[0] = true;
         long later = gateways.time.nowMs() + 3_700_000;
         gateways.time.runUntil(() -> gateways.time.nowMs() >= later);
-        Answer<Written> last = null;
+        CallResult<Written> last = null;
         for (int i = 0; i < 600; i++) {
             last = write(one, "new" + i, "x");
         }
 
-        assertThat(refusal(last).message()).contains("free disk space");
+        assertThat(rejection(last).message()).contains("free disk space");
         for (int i = 0; i < 300; i++) {
             assertThat(written(write(one, "k" + i, "x")).isRepeated()).isTrue();
         }
@@ -300,27 +300,27 @@ class IdempotentWritesTest {
         gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
         Gateways.Gateway small = gateways.start(FIRST);
 
-        List<Answer<Written>> retries = new ArrayList<>();
+        List<CallResult<Written>> retries = new ArrayList<>();
         for (int i = 0; i < 400; i++) {
             retries.add(write(small, "k" + i, "x"));
         }
 
-        assertThat(refusal(retries.getLast()).message())
+        assertThat(rejection(retries.getLast()).message())
                 .contains("cannot store another Idempotency-Key");
         assertThat(gateways.transactions.committed(ORDERS)).hasSize(400);
         assertThat(small.shards.keyBytes()).isLessThanOrEqualTo(gateways.keyBytesMax);
     }
 
     @Test
-    void aTopicThatCannotBeWrittenDoesNotHoldUpOthers() {
+    void anUnwritableTopicDoesNotBlockOthers() {
         Gateways.Gateway one = gateways.start(FIRST);
         var lost = Gateways.order("a");
         var nowhere = AtomicWrite.of("nowhere", List.of(lost.records().getFirst().record()));
-        var refused = one.writes.write(key("lost", "x"), nowhere);
+        var rejected = one.writes.write(key("lost", "x"), nowhere);
 
         written(write(one, "a", "x"));
 
-        assertThat(refusal(gateways.outcome(refused)).reason())
+        assertThat(rejection(gateways.outcome(rejected)).reason())
                 .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(gateways.cluster.endOffset(new TopicPartition(IdempotencyTopic.NAME, 0)))
                 .isNotNegative();
@@ -334,11 +334,11 @@ class IdempotentWritesTest {
                 () -> {
                     attempts.incrementAndGet();
                     return CompletableFuture.completedFuture(
-                            Answer.refused(ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full"));
+                            CallResult.failure(ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full"));
                 });
         Gateways.Gateway one = gateways.start(FIRST);
 
-        assertThat(refusal(gateways.outcome(writeToBad(one))).message())
+        assertThat(rejection(gateways.outcome(writeToBad(one))).message())
                 .contains("the disk is full");
 
         // Three transactions in five seconds, each with its own short retries.
@@ -361,11 +361,11 @@ class IdempotentWritesTest {
         for (int i = 0; i < 20; i++) {
             written(write(one, "k" + i, "x"));
         }
-        assertThat(refusal(gateways.outcome(stuck)).reason())
+        assertThat(rejection(gateways.outcome(stuck)).reason())
                 .isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE);
     }
 
-    private CompletableFuture<Answer<Written>> writeToBad(Gateways.Gateway gateway) {
+    private CompletableFuture<CallResult<Written>> writeToBad(Gateways.Gateway gateway) {
         gateways.cluster.addTopic("bad", 1);
         var record = Gateways.order("a").records().getFirst().record();
         return gateway.writes.write(key("bad", "x"), AtomicWrite.of("bad", List.of(record)));
@@ -391,7 +391,7 @@ class IdempotentWritesTest {
             gateways.network.block(IdempotencyTopic.transactionalId(partition));
         }
 
-        assertThat(refusal(write(gateways.start(FIRST), "a", "x")).reason())
+        assertThat(rejection(write(gateways.start(FIRST), "a", "x")).reason())
                 .isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
     }
 

@@ -3,12 +3,12 @@ package io.taffrail.gateway.produce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A conditional write belongs to the topic that its sender has read. */
+/** A conditional write applies only to the topic that its sender has read. */
 class ConditionalProducerTest {
 
     private static final TopicPartition PRICES = new TopicPartition("prices", 0);
@@ -44,7 +44,7 @@ class ConditionalProducerTest {
     @Test
     void aRetryDoesNotReachARecreatedTopic() {
         UUID first = cluster.image().topic(PRICES.topic()).id();
-        Answer<AppendOutcome> response =
+        CallResult<AppendOutcome> response =
                 send((partition, batch, condition, timeoutMs) -> {
                     if (cluster.image().topic(first) == null) {
                         return cluster.appendIf(partition, batch, condition, timeoutMs);
@@ -52,10 +52,10 @@ class ConditionalProducerTest {
                     cluster.deleteTopic(PRICES.topic()).join();
                     cluster.addTopic(PRICES.topic(), 1);
                     return CompletableFuture.completedFuture(
-                            Answer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, "deleted"));
+                            CallResult.failure(ErrorCode.NOT_LEADER_OR_FOLLOWER, "deleted"));
                 });
 
-        assertThat(response.<ErrorCode>fold(_ -> null, Rejected::reason))
+        assertThat(response.<ErrorCode>fold(_ -> null, Rejection::reason))
                 .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(cluster.endOffset(PRICES)).isZero();
     }
@@ -76,7 +76,7 @@ class ConditionalProducerTest {
         assertThat(sent).containsExactly(null, cluster.image().topic(PRICES.topic()).id());
     }
 
-    private Answer<AppendOutcome> send(ConditionalWriter writer) {
+    private CallResult<AppendOutcome> send(ConditionalWriter writer) {
         var limits = new ProducerLimits(1 << 20, 1_000, 5_000);
         return new ConditionalProducer(
                         writer, cluster, cluster, limits, Clock.system(), Scheduler.SYSTEM)

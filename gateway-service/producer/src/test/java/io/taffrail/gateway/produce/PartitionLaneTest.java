@@ -2,14 +2,14 @@ package io.taffrail.gateway.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.VirtualTime;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.RecordHeader;
 import java.nio.ByteBuffer;
@@ -44,7 +44,7 @@ class PartitionLaneTest {
                 }
 
                 @Override
-                public void refused(int firstTag, int count, Rejected rejected) {
+                public void rejected(int firstTag, int count, Rejection rejected) {
                     for (int i = 0; i < count; i++) {
                         outcomes.put(firstTag + i, rejected.reason().name());
                     }
@@ -54,11 +54,11 @@ class PartitionLaneTest {
     private final PartitionLane lane =
             new PartitionLane(
                     new TopicPartition("t", 0),
-                    Acks.ALL,
+                    ProduceAcks.ALL,
                     (_, batch, _, _) -> CompletableFuture.completedFuture(produce(batch)),
                     new ProducerIds(() ->
                             CompletableFuture.completedFuture(
-                                    Answer.of(new ProducerIdentity(++producers, (short) 0)))),
+                                    CallResult.of(new ProducerIdentity(++producers, (short) 0)))),
                     budget,
                     new ProducerLimits(1 << 20, 1_000, 5_000),
                     time,
@@ -66,11 +66,11 @@ class PartitionLaneTest {
                     Runnable::run);
 
     /** A broker that rejects every batch with a value that starts with "bad". */
-    private Answer<Produced> produce(ByteBuffer batch) {
+    private CallResult<Produced> produce(ByteBuffer batch) {
         var header = new BatchHeader().wrap(batch, batch.position());
         sent.add(header.producerId() + ":" + header.baseSequence());
         if (!rejections.isEmpty()) {
-            return Answer.refused(rejections.removeFirst(), "by the test");
+            return CallResult.failure(rejections.removeFirst(), "by the test");
         }
         List<String> values = new ArrayList<>();
         for (var record : MemoryRecords.readableRecords(batch.duplicate()).records()) {
@@ -79,10 +79,10 @@ class PartitionLaneTest {
             values.add(StandardCharsets.UTF_8.decode(record.value()).toString());
         }
         if (values.stream().anyMatch(value -> value.startsWith("bad"))) {
-            return Answer.refused(ErrorCode.INVALID_RECORD, "by the test");
+            return CallResult.failure(ErrorCode.INVALID_RECORD, "by the test");
         }
         log.addAll(values);
-        return Answer.of(new Produced(log.size() - values.size(), -1));
+        return CallResult.of(new Produced(log.size() - values.size(), -1));
     }
 
     private void send(String... values) {
@@ -102,7 +102,7 @@ class PartitionLaneTest {
                     1 << 20);
         }
         int expected = tag;
-        lane.kick();
+        lane.flush();
         time.runUntil(() -> outcomes.size() == expected);
     }
 

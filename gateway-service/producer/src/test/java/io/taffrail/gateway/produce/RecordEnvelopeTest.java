@@ -24,14 +24,14 @@ class RecordEnvelopeTest {
                 "{\"value\":\"aGk\",\"value_format\":\"base64\"}|hi",
                 "{\"value_format\":\"json\",\"value\":\"a\"}|\"a\"",
             })
-    void aValueIsStoredAsItsFormSays(String envelope, String stored) throws Exception {
+    void aValueIsStoredAccordingToItsFormat(String envelope, String stored) throws Exception {
         byte[] value = parse(envelope).value();
         assertThat(value).isNotNull();
         assertThat(new String(value, StandardCharsets.UTF_8).strip()).isEqualTo(stored.strip());
     }
 
     @Test
-    void whatIsLeftOutHasItsDefault() throws Exception {
+    void omittedFieldsHaveDefaults() throws Exception {
         NewRecord record = parse("{\"value\":null,\"unknown\":1}");
         assertThat(record.key()).isNull();
         assertThat(record.value()).isNull();
@@ -63,12 +63,12 @@ class RecordEnvelopeTest {
                 "{\"id\":1,\"total\":12}",
                 "{\"key\":\"k\",\"valeu\":1}"
             })
-    void whatCannotBeReadIsMalformed(String envelope) {
+    void anInvalidEnvelopeIsMalformed(String envelope) {
         assertThatThrownBy(() -> parse(envelope)).isInstanceOf(RecordEnvelope.Malformed.class);
     }
 
     @Test
-    void aKeyWithoutAValueIsATombstoneWhenNothingElseWasMeant() throws Exception {
+    void aKeyWithoutAValueOrUnknownFieldsIsATombstone() throws Exception {
         for (String envelope :
                 new String[] {"{\"key\":\"k\"}", "{\"key\":\"k\",\"value\":null,\"offset\":7}"}) {
             NewRecord record = parse(envelope);

@@ -2,11 +2,11 @@ package io.taffrail.gateway.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.MemorySchemas;
-import io.taffrail.gateway.schema.SchemaNeed;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.schema.SchemaRequirement;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecordFormsTest {
 
     private final MemorySchemas schemas = new MemorySchemas();
-    private SchemaNeeds needs = SchemaNeeds.NONE;
+    private SchemaRequirements needs = SchemaRequirements.NONE;
     private final RecordForms forms = new RecordForms(schemas, _ -> needs, _ -> false);
 
     private static TopicImage topic(boolean isInternal) {
@@ -30,10 +30,10 @@ class RecordFormsTest {
         return new NewRecord(bytes, bytes, List.of(), NewRecord.ANY_PARTITION, 0);
     }
 
-    private Answer<NewRecord> encode(String value) {
-        return forms.of(topic(false)) instanceof Answer.Given<RecordForm>(RecordForm form)
+    private CallResult<NewRecord> encode(String value) {
+        return forms.of(topic(false)) instanceof CallResult.Success<RecordForm>(RecordForm form)
                 ? form.encode(record(value))
-                : Answer.refused(ErrorCode.UNKNOWN_SERVER_ERROR, "the form is not known");
+                : CallResult.failure(ErrorCode.UNKNOWN_SERVER_ERROR, "the form is not known");
     }
 
     @Test
@@ -42,58 +42,58 @@ class RecordFormsTest {
         NewRecord record = record("x");
         assertThat(forms.of(topic(false)))
                 .isInstanceOfSatisfying(
-                        Answer.Given.class,
+                        CallResult.Success.class,
                         given ->
                                 assertThat(((RecordForm) given.value()).encode(record))
-                                        .isEqualTo(Answer.of(record)));
+                                        .isEqualTo(CallResult.of(record)));
     }
 
     @Test
-    void aNewSchemaCountsFromTheNextBatchOn() {
+    void aNewSchemaAppliesFromTheNextBatch() {
         schemas.add("t-value", "\"int\"");
-        assertThat(encode("x")).isInstanceOf(Answer.Refused.class);
+        assertThat(encode("x")).isInstanceOf(CallResult.Failure.class);
         schemas.add("t-value", "\"string\"");
-        assertThat(encode("x")).isInstanceOf(Answer.Given.class);
+        assertThat(encode("x")).isInstanceOf(CallResult.Success.class);
     }
 
     @Test
     void theFirstRecordOfATopicFindsASchemaThatAnotherGatewayRegisteredJustBefore() {
         schemas.elsewhere(() -> schemas.add("t-value", "\"int\""));
-        assertThat(encode("x")).isInstanceOf(Answer.Refused.class);
-        assertThat(encode("1")).isInstanceOf(Answer.Given.class);
+        assertThat(encode("x")).isInstanceOf(CallResult.Failure.class);
+        assertThat(encode("1")).isInstanceOf(CallResult.Success.class);
     }
 
     @Test
-    void nothingIsWrittenWhileItIsNotKnownWhichSchemasThereAre() {
+    void nothingIsWrittenWhileTheSchemasAreLoading() {
         schemas.loading(true);
         assertThat(forms.of(topic(false)))
                 .isInstanceOfSatisfying(
-                        Answer.Refused.class,
-                        refused ->
-                                assertThat(refused.rejected().reason())
+                        CallResult.Failure.class,
+                        rejected ->
+                                assertThat(rejected.rejected().reason())
                                         .isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
-        assertThat(forms.of(topic(true))).isInstanceOf(Answer.Given.class);
+        assertThat(forms.of(topic(true))).isInstanceOf(CallResult.Success.class);
     }
 
     @Test
-    void aTopicMayAskForSchemasAndThenLooksAtWhatIsEncoded() {
-        needs = new SchemaNeeds(SchemaNeed.NONE, SchemaNeed.OF_TOPIC);
-        assertThat(objection("1"))
+    void aTopicThatRequiresSchemasValidatesEncodedData() {
+        needs = new SchemaRequirements(SchemaRequirement.NONE, SchemaRequirement.OF_TOPIC);
+        assertThat(rejection("1"))
                 .isEqualTo(
                         "the value has no schema, but the topic's settings require one: register one under t-value");
         int id = schemas.add("t-value", "\"int\"");
         String encoded = "\0\0\0\0" + (char) id;
-        assertThat(encode(encoded + (char) 2)).isInstanceOf(Answer.Given.class);
-        assertThat(objection(encoded)).contains("does not match schema " + id);
+        assertThat(encode(encoded + (char) 2)).isInstanceOf(CallResult.Success.class);
+        assertThat(rejection(encoded)).contains("does not match schema " + id);
         int other = schemas.add("other-value", "\"long\"");
-        assertThat(objection("\0\0\0\0" + (char) other + (char) 2))
+        assertThat(rejection("\0\0\0\0" + (char) other + (char) 2))
                 .contains("has schema " + other, "a schema of subject t-value");
-        needs = SchemaNeeds.NONE;
-        assertThat(encode(encoded)).isInstanceOf(Answer.Given.class);
+        needs = SchemaRequirements.NONE;
+        assertThat(encode(encoded)).isInstanceOf(CallResult.Success.class);
     }
 
-    private String objection(String value) {
-        return encode(value) instanceof Answer.Refused<NewRecord>(Rejected why)
+    private String rejection(String value) {
+        return encode(value) instanceof CallResult.Failure<NewRecord>(Rejection why)
                 ? why.message()
                 : "";
     }
@@ -118,6 +118,6 @@ class RecordFormsTest {
                     """)
     void textNeedsNoQuotesWhereTheSchemaIsAString(String schema, String data, boolean doesFit) {
         schemas.add("t-value", schema);
-        assertThat(encode(data) instanceof Answer.Given).isEqualTo(doesFit);
+        assertThat(encode(data) instanceof CallResult.Success).isEqualTo(doesFit);
     }
 }

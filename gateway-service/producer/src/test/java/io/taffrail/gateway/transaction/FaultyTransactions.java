@@ -1,6 +1,6 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Transactions over a network: requests and answers take their time, and some are lost. Others are
- * refused for a moment, before or after they were carried out.
+ * Transactions over a simulated network that delays requests and responses, and loses some. Others
+ * get a transient error, before or after they were applied.
  */
 public final class FaultyTransactions implements Transactions {
 
@@ -36,13 +36,13 @@ public final class FaultyTransactions implements Transactions {
     private final RandomGenerator random;
     private double faultiness;
     private int slownessMs;
-    private final Map<String, Supplier<CompletableFuture<Answer<Produced>>>> intercepted =
+    private final Map<String, Supplier<CompletableFuture<CallResult<Produced>>>> intercepted =
             new HashMap<>();
     private final Set<String> blocked = new HashSet<>();
 
     /**
-     * @param network goes on when the sender is dead
-     * @param faultiness the part of the requests that do not go well
+     * @param network keeps running after the sender is killed
+     * @param faultiness the fraction of requests that fail
      */
     public FaultyTransactions(
             Transactions cluster, Loop network, RandomGenerator random, double faultiness) {
@@ -52,7 +52,7 @@ public final class FaultyTransactions implements Transactions {
         this.faultiness = faultiness;
     }
 
-    /** Each answer takes so much longer from now on. */
+    /** Adds this delay to every later response. */
     public void slowDown(int ms) {
         slownessMs = ms;
     }
@@ -63,7 +63,8 @@ public final class FaultyTransactions implements Transactions {
     }
 
     /** Writes to that topic get this response, which may never come. */
-    public void intercept(String topic, Supplier<CompletableFuture<Answer<Produced>>> response) {
+    public void intercept(
+            String topic, Supplier<CompletableFuture<CallResult<Produced>>> response) {
         intercepted.put(topic, response);
     }
 
@@ -71,46 +72,47 @@ public final class FaultyTransactions implements Transactions {
         faultiness = 0;
     }
 
-    private <T> CompletableFuture<Answer<T>> pass(Supplier<CompletableFuture<Answer<T>>> request) {
-        var answer = new CompletableFuture<Answer<T>>();
-        boolean isRefused = random.nextDouble() < faultiness / 3;
+    private <T> CompletableFuture<CallResult<T>> pass(
+            Supplier<CompletableFuture<CallResult<T>>> request) {
+        var response = new CompletableFuture<CallResult<T>>();
+        boolean isRejected = random.nextDouble() < faultiness / 3;
         boolean isLost = random.nextDouble() < faultiness / 3;
-        boolean isAnswerLost = random.nextDouble() < faultiness / 3;
+        boolean isResponseLost = random.nextDouble() < faultiness / 3;
         network.schedule(
                 random.nextInt(4),
                 () -> {
-                    if (isRefused) {
+                    if (isRejected) {
                         ErrorCode why = PASSING.get(random.nextInt(PASSING.size()));
-                        answer.complete(Answer.refused(why, "refused by the test"));
+                        response.complete(CallResult.failure(why, "refused by the test"));
                         return;
                     }
-                    Answer<T> given = isLost ? null : request.get().join();
+                    CallResult<T> given = isLost ? null : request.get().join();
                     network.schedule(
                             random.nextInt(4) + slownessMs,
                             () ->
-                                    answer.complete(
-                                            given == null || isAnswerLost
-                                                    ? Answer.refused(
+                                    response.complete(
+                                            given == null || isResponseLost
+                                                    ? CallResult.failure(
                                                             ErrorCode.NETWORK_EXCEPTION,
                                                             "lost by the test")
                                                     : given));
                 });
-        return answer;
+        return response;
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> begin(
+    public CompletableFuture<CallResult<ProducerIdentity>> begin(
             String transactionalId, int timeoutMs) {
         return pass(() ->
                 blocked.contains(transactionalId)
                         ? CompletableFuture.completedFuture(
-                                Answer.refused(
+                                CallResult.failure(
                                         ErrorCode.CONCURRENT_TRANSACTIONS, "blocked by the test"))
                         : cluster.begin(transactionalId, timeoutMs));
     }
 
     @Override
-    public CompletableFuture<Answer<Produced>> produce(
+    public CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         if (intercepted.containsKey(partition.topic())) {
             return intercepted.get(partition.topic()).get();
@@ -119,7 +121,7 @@ public final class FaultyTransactions implements Transactions {
     }
 
     @Override
-    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    public CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity producer,
             String group,
@@ -128,7 +130,7 @@ public final class FaultyTransactions implements Transactions {
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> end(
+    public CompletableFuture<CallResult<ProducerIdentity>> end(
             String transactionalId, ProducerIdentity producer, boolean isCommitted) {
         return pass(() -> cluster.end(transactionalId, producer, isCommitted));
     }

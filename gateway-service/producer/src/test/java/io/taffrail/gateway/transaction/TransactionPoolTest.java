@@ -2,7 +2,7 @@ package io.taffrail.gateway.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.MemoryGroups;
 import io.taffrail.gateway.link.MemoryTransactions;
@@ -10,8 +10,8 @@ import io.taffrail.gateway.link.MemoryTransactions.Committed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Atomic writes over a cluster in memory, in virtual time. */
+/** Atomic writes on an in-memory cluster, in virtual time. */
 class TransactionPoolTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -77,22 +77,24 @@ class TransactionPoolTest {
                 List.of(record(ORDERS, key, "o"), record(STOCK, key, "s")), Map.of());
     }
 
-    private Answer<Places> outcome(CompletableFuture<Answer<Places>> answer) {
-        time.runUntil(answer::isDone);
-        return answer.join();
+    private CallResult<RecordPositions> outcome(
+            CompletableFuture<CallResult<RecordPositions>> response) {
+        time.runUntil(response::isDone);
+        return response.join();
     }
 
-    private static Rejected refusal(Answer<Places> answer) {
-        return switch (answer) {
-            case Answer.Given<Places> given -> throw new AssertionError("committed: " + given);
-            case Answer.Refused<Places>(Rejected why) -> why;
+    private static Rejection rejection(CallResult<RecordPositions> response) {
+        return switch (response) {
+            case CallResult.Success<RecordPositions> given ->
+                    throw new AssertionError("committed: " + given);
+            case CallResult.Failure<RecordPositions>(Rejection why) -> why;
         };
     }
 
-    private static Places places(Answer<Places> answer) {
-        return switch (answer) {
-            case Answer.Given<Places>(Places places) -> places;
-            case Answer.Refused<Places>(Rejected why) ->
+    private static RecordPositions places(CallResult<RecordPositions> response) {
+        return switch (response) {
+            case CallResult.Success<RecordPositions>(RecordPositions places) -> places;
+            case CallResult.Failure<RecordPositions>(Rejection why) ->
                     throw new AssertionError("refused: " + why);
         };
     }
@@ -102,7 +104,7 @@ class TransactionPoolTest {
         var offsets = Map.of("billing", Map.of(ORDERS, 7L));
         var write = new AtomicWrite(pair("a").records(), offsets);
 
-        Places places = places(outcome(pool(transactions).write(write)));
+        RecordPositions places = places(outcome(pool(transactions).write(write)));
 
         assertThat(transactions.committed(ORDERS)).containsExactly(new Committed(0, "a", "o"));
         assertThat(transactions.committed(STOCK)).containsExactly(new Committed(0, "a", "s"));
@@ -112,20 +114,20 @@ class TransactionPoolTest {
     }
 
     @Test
-    void writesThatComeTogetherShareATransaction() {
+    void concurrentWritesShareATransaction() {
         TransactionPool pool = pool(transactions);
-        List<CompletableFuture<Answer<Places>>> answers = new ArrayList<>();
+        List<CompletableFuture<CallResult<RecordPositions>>> responses = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            answers.add(pool.write(pair("k" + i)));
+            responses.add(pool.write(pair("k" + i)));
         }
-        answers.forEach(answer -> places(outcome(answer)));
+        responses.forEach(response -> places(outcome(response)));
 
         assertThat(transactions.committed(ORDERS)).hasSize(50);
         assertThat(cluster.batches(ORDERS)).as("one batch and its marker").hasSize(2);
     }
 
     @Test
-    void clientsThatComeBackTogetherShareTheNextTransaction() {
+    void clientsThatWriteAgainTogetherShareTheNextTransaction() {
         int clients = 16;
         int rounds = 10;
         var network =
@@ -144,7 +146,7 @@ class TransactionPoolTest {
                 .isLessThanOrEqualTo(2 * rounds);
     }
 
-    /** Sends the next write a moment after the answer to the last. */
+    /** Sends each write shortly after the response to the previous one. */
     private void writeOn(
             TransactionPool pool, VirtualTime.SteppedLoop loop, int rounds, int[] left) {
         pool.write(pair("k"))
@@ -157,7 +159,7 @@ class TransactionPoolTest {
     }
 
     @Test
-    void aRecordThatIsRefusedTakesItsOwnWriteWithItAndNoOther() {
+    void aRejectedRecordFailsOnlyItsOwnWrite() {
         TransactionPool pool = pool(transactions);
         var lost = new TopicPartition("nowhere", 0);
         var good = pool.write(pair("good"));
@@ -170,7 +172,7 @@ class TransactionPoolTest {
 
         places(outcome(good));
         places(outcome(better));
-        Rejected why = refusal(outcome(bad));
+        Rejection why = rejection(outcome(bad));
 
         assertThat(why.reason()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(why.message()).contains("record 1", "nowhere-0");
@@ -180,26 +182,26 @@ class TransactionPoolTest {
     }
 
     @Test
-    void ofSeveralThatMayBeTheReasonEachIsTriedAlone() {
-        cluster.refuseNext(ErrorCode.INVALID_RECORD, ErrorCode.INVALID_RECORD);
+    void writesThatMayHaveCausedAFailureAreRetriedSeparately() {
+        cluster.rejectNext(ErrorCode.INVALID_RECORD, ErrorCode.INVALID_RECORD);
         TransactionPool pool = pool(transactions);
-        List<CompletableFuture<Answer<Places>>> answers = new ArrayList<>();
+        List<CompletableFuture<CallResult<RecordPositions>>> responses = new ArrayList<>();
         for (String key : List.of("a", "b", "c")) {
-            answers.add(pool.write(new AtomicWrite(List.of(record(ORDERS, key, "o")), Map.of())));
+            responses.add(pool.write(new AtomicWrite(List.of(record(ORDERS, key, "o")), Map.of())));
         }
 
-        long refused =
-                answers.stream()
+        long rejected =
+                responses.stream()
                         .map(this::outcome)
-                        .filter(Answer.Refused.class::isInstance)
+                        .filter(CallResult.Failure.class::isInstance)
                         .count();
 
-        assertThat(refused).isEqualTo(1);
+        assertThat(rejected).isEqualTo(1);
         assertThat(transactions.committed(ORDERS)).hasSize(2);
     }
 
     @Test
-    void aPartitionWithoutALeaderIsAwaitedByItsOwnWritesOnly() {
+    void aPartitionWithoutALeaderDelaysOnlyItsOwnWrites() {
         TransactionPool pool = pool(transactions);
         leaderless.add(STOCK);
         var both = pool.write(pair("both"));
@@ -215,7 +217,7 @@ class TransactionPoolTest {
     }
 
     @Test
-    void anIdentityThatWasTakenAwayIsBegunAnew() {
+    void aFencedProducerIsInitializedAgain() {
         TransactionPool pool = pool(transactions);
         places(outcome(pool.write(pair("a"))));
         transactions.begin("taffrail-gateway-1000-0", 1_000);
@@ -241,41 +243,41 @@ class TransactionPoolTest {
     }
 
     @Test
-    void withoutACoordinatorTheRefusalSaysSo() {
+    void aMissingCoordinatorIsReportedInTheError() {
         Transactions none =
                 new FaultyTransactions(transactions, time.new SteppedLoop(), new Random(1), 1_000);
 
-        Rejected why = refusal(outcome(pool(none).write(pair("a"))));
+        Rejection why = rejection(outcome(pool(none).write(pair("a"))));
 
-        assertThat(TransactionPorts.mayRunAgain(why)).isTrue();
+        assertThat(TransactionPorts.isRetriable(why)).isTrue();
         assertThat(transactions.committed(ORDERS)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void allOrNothingIsCommittedWhateverIsLost(long seed) {
+    void writesAreAtomicWhateverMessagesAreLost(long seed) {
         var random = new Random(Long.getLong("seed", seed));
         var network = new FaultyTransactions(transactions, time.new SteppedLoop(), random, 0.3);
         TransactionPool pool = pool(network);
-        Map<String, CompletableFuture<Answer<Places>>> answers = new HashMap<>();
+        Map<String, CompletableFuture<CallResult<RecordPositions>>> responses = new HashMap<>();
         for (int i = 0; i < 300; i++) {
-            answers.put("k" + i, pool.write(pair("k" + i)));
+            responses.put("k" + i, pool.write(pair("k" + i)));
             for (int steps = random.nextInt(20); steps > 0; steps--) {
                 time.step();
             }
         }
 
-        answers.forEach((key, answer) -> {
-            Answer<Places> outcome = outcome(answer);
+        responses.forEach((key, response) -> {
+            CallResult<RecordPositions> outcome = outcome(response);
             List<Committed> orders = committed(ORDERS, key);
             List<Committed> stock = committed(STOCK, key);
             assertThat(orders).as("seed %d, %s", seed, key).hasSameSizeAs(stock);
             switch (outcome) {
-                case Answer.Given<Places>(Places places) -> {
+                case CallResult.Success<RecordPositions>(RecordPositions places) -> {
                     assertThat(orders).singleElement().returns(places.offset(0), Committed::offset);
                     assertThat(stock).singleElement().returns(places.offset(1), Committed::offset);
                 }
-                case Answer.Refused<Places>(Rejected why) -> {
+                case CallResult.Failure<RecordPositions>(Rejection why) -> {
                     boolean isUnknown = why.reason() == ErrorCode.REQUEST_TIMED_OUT;
                     assertThat(orders.size())
                             .as("seed %d, %s: %s", seed, key, why)

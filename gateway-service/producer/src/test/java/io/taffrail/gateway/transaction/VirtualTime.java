@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
-/** Time that passes when there is nothing else to do, for loops that the test's thread runs. */
+/** A clock that advances when no task is ready, for loops that run on the test's thread. */
 public final class VirtualTime implements Clock {
 
     private static final long START_MS = 1_700_000_000_000L;
@@ -23,7 +23,7 @@ public final class VirtualTime implements Clock {
         tasks.add(new Task(nowNs + delayMs * NS_PER_MS, number++, what));
     }
 
-    /** Does the next thing, at its time. */
+    /** Advances to the next task and runs it. */
     public boolean step() {
         Task next = tasks.poll();
         if (next != null) {
@@ -51,7 +51,7 @@ public final class VirtualTime implements Clock {
         return nowNs;
     }
 
-    /** A loop in this time. What was killed does nothing any more. */
+    /** A loop in virtual time. Once closed, it runs no more tasks. */
     public final class SteppedLoop implements Loop {
         private boolean isClosed;
 

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.queue;
 
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.kernel.config.DeadLetterRights;
+import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -35,7 +35,7 @@ public final class DeadLetterCopies {
             if (topic == null || !each.name().equals(ShareConfigs.DEAD_LETTER_TOPIC)) {
                 continue;
             }
-            boolean isShared = DeadLetterRights.isShared(image, topic.strip());
+            boolean isShared = DeadLetterPermissions.isShared(image, topic.strip());
             if (!isShared && copies == null) {
                 all.add(new ConfigChange(ShareConfigs.DEAD_LETTER_COPY, "true"));
             } else if (isShared

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.queue;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
@@ -10,8 +10,8 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
@@ -37,7 +37,7 @@ public record QueueCreation(QueueServices services, Caller caller) {
      *
      * @param requested changes that take precedence
      */
-    public Answer<List<ConfigChange>> defaults(
+    public CallResult<List<ConfigChange>> defaults(
             WorkQueue queue, String topic, String group, List<ConfigChange> requested) {
         return queue.isGroupInUse()
                 .join()
@@ -63,7 +63,7 @@ public record QueueCreation(QueueServices services, Caller caller) {
     }
 
     /** The queue state is created last, so that a failure leaves no queue without its settings. */
-    public Answer<Done> create(
+    public CallResult<Done> create(
             WorkQueue queue, String topic, String group, List<ConfigChange> requested) {
         return queue.register()
                 .join()
@@ -75,9 +75,9 @@ public record QueueCreation(QueueServices services, Caller caller) {
                 });
     }
 
-    private Answer<Done> store(String group, List<ConfigChange> defaults) {
+    private CallResult<Done> store(String group, List<ConfigChange> defaults) {
         if (defaults.isEmpty()) {
-            return Answer.of(Done.DONE);
+            return CallResult.of(Done.DONE);
         }
         List<String> names =
                 defaults.stream()
@@ -86,11 +86,12 @@ public record QueueCreation(QueueServices services, Caller caller) {
                         .toList();
         Predicate<MetadataImage> isApplied =
                 image -> settings(image, group).keySet().containsAll(names);
-        Answer<Done> stored = admin().alterConfigs(ConfigResource.group(group), defaults).join();
-        return stored instanceof Answer.Refused<?>
+        CallResult<Done> stored =
+                admin().alterConfigs(ConfigResource.group(group), defaults).join();
+        return stored instanceof CallResult.Failure<?>
                         || services.metadata().await(isApplied, METADATA_WAIT_MS).join()
                 ? stored
-                : Answer.refused(
+                : CallResult.failure(
                         ErrorCode.REQUEST_TIMED_OUT,
                         "this gateway does not have the settings of group "
                                 + group
@@ -105,15 +106,15 @@ public record QueueCreation(QueueServices services, Caller caller) {
         if (name.equals(
                         settings(services.metadata().image(), group)
                                 .get(ShareConfigs.DEAD_LETTER_TOPIC))
-                && createDeadLetterTopic(name) instanceof Answer.Refused<?>(Rejected why)) {
+                && createDeadLetterTopic(name) instanceof CallResult.Failure<?>(Rejection why)) {
             LOG.warn("cannot create the dead-letter topic {}: {}", name, why.message());
         }
     }
 
     /** Succeeds if the topic exists. */
-    public Answer<Done> createDeadLetterTopic(String name) {
+    public CallResult<Done> createDeadLetterTopic(String name) {
         if (services.metadata().image().topic(name) != null) {
-            return Answer.of(Done.DONE);
+            return CallResult.of(Done.DONE);
         }
         var topic =
                 new NewTopic(
@@ -122,10 +123,10 @@ public record QueueCreation(QueueServices services, Caller caller) {
                         CLUSTER_DEFAULT,
                         Map.of(),
                         Map.of(ShareConfigs.DEAD_LETTER_ENABLE, "true"));
-        Answer<Done> created = admin().createTopic(topic, false).join();
-        return created instanceof Answer.Refused<?>(Rejected why)
+        CallResult<Done> created = admin().createTopic(topic, false).join();
+        return created instanceof CallResult.Failure<?>(Rejection why)
                         && why.reason() == ErrorCode.TOPIC_ALREADY_EXISTS
-                ? Answer.of(Done.DONE)
+                ? CallResult.of(Done.DONE)
                 : created;
     }
 
@@ -140,6 +141,6 @@ public record QueueCreation(QueueServices services, Caller caller) {
     }
 
     private ClusterAdmin admin() {
-        return services.cluster().admin(Access.toEverything(caller));
+        return services.cluster().admin(Access.unrestricted(caller));
     }
 }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.queue;
 
 import io.taffrail.gateway.consume.OpenStreams;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.WorkQueue;
@@ -11,11 +11,12 @@ import io.taffrail.kernel.runtime.Clock;
 
 /**
  * The services that the queue APIs use.
+ *
  * @param directory an error if this gateway cannot serve queues
  * @param streams stops waiting workers when the gateway shuts down
  */
 public record QueueServices(
-        Answer<WorkQueue.Directory> directory,
+        CallResult<WorkQueue.Directory> directory,
         ClusterMetadata metadata,
         ClusterForUsers cluster,
         KnownSchemas schemas,
@@ -24,7 +25,7 @@ public record QueueServices(
         Clock clock) {
 
     /** The monotonic time. */
-    public long stopwatchMs() {
+    public long monotonicMs() {
         return clock.nanoTime() / 1_000_000;
     }
 }

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.queue;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.QueueSession;
 import io.taffrail.gateway.link.Read;
@@ -15,8 +15,8 @@ import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -53,7 +53,7 @@ public final class QueueWorker {
 
     /**
      * @param limit the maximum number of records in one response, or of unsettled records in a
-     * subscription
+     *     subscription
      * @param encoding the encoding of records, as array elements
      */
     public record Options(int limit, long lockMs, Encoding encoding) {}
@@ -72,7 +72,7 @@ public final class QueueWorker {
     private final CallerAccess caller;
     private final String topic;
     private final String group;
-    private final ReadRight permission;
+    private final ReadPermission permission;
     private final Semaphore signals = new Semaphore(0);
     private final QueueSession session;
 
@@ -92,9 +92,9 @@ public final class QueueWorker {
     /**
      * @param limit the maximum number of unsettled records, or {@link WorkerSession#UNLIMITED}
      */
-    public static Answer<QueueWorker> open(
+    public static CallResult<QueueWorker> open(
             QueueServices services, CallerAccess caller, String topic, String group, int limit) {
-        return directory(services, new ReadRight(caller, List.of(topic), group), topic)
+        return directory(services, new ReadPermission(caller, List.of(topic), group), topic)
                 .map(directory ->
                         new QueueWorker(services, directory, caller, topic, group, limit));
     }
@@ -111,22 +111,22 @@ public final class QueueWorker {
         this.topic = topic;
         this.group = group;
         this.openedTopic = services.metadata().image().topic(topic);
-        this.permission = new ReadRight(caller, List.of(topic), group);
-        this.unchecked = directory.of(topic, group, Access.toEverything(caller.now().caller()));
+        this.permission = new ReadPermission(caller, List.of(topic), group);
+        this.unchecked = directory.of(topic, group, Access.unrestricted(caller.now().caller()));
         this.session = unchecked.open(limit, this::createQueue);
     }
 
     /** The queue, if the caller is currently authorized to read the group and the topic. */
-    public Answer<WorkQueue> queue() {
+    public CallResult<WorkQueue> queue() {
         return directory(services, permission, topic)
                 .map(found -> found.of(topic, group, caller.now()));
     }
 
-    private static Answer<WorkQueue.Directory> directory(
-            QueueServices services, ReadRight permission, String topic) {
-        Rejected objection = permission.objection();
-        return objection != null
-                ? Answer.refused(objection)
+    private static CallResult<WorkQueue.Directory> directory(
+            QueueServices services, ReadPermission permission, String topic) {
+        Rejection rejection = permission.rejection();
+        return rejection != null
+                ? CallResult.failure(rejection)
                 : services.metadata().topic(topic).flatMap(_ -> services.directory());
     }
 
@@ -135,20 +135,20 @@ public final class QueueWorker {
     }
 
     /** Creates the queue, or its missing partitions. */
-    private Answer<Done> createQueue() {
-        Answer<Boolean> exists = unchecked.exists().join();
-        if (!exists.equals(Answer.of(false))) {
+    private CallResult<Done> createQueue() {
+        CallResult<Boolean> exists = unchecked.exists().join();
+        if (!exists.equals(CallResult.of(false))) {
             return exists.flatMap(_ -> unchecked.create().join());
         }
         if (hasFoundQueue && isTopicDeleted()) {
             // Clients follow a recreated topic, but stop when only their queue is deleted.
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic %s was deleted: a new request reads the topic that now has its name"
                             .formatted(topic));
         }
         if (hasFoundQueue) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.GROUP_ID_NOT_FOUND,
                     "queue %s on topic %s was deleted: a new request recreates it at the earliest record"
                             .formatted(group, topic));
@@ -162,16 +162,16 @@ public final class QueueWorker {
     }
 
     /** Locks and delivers the records that are available now, and returns their receipts. */
-    public Answer<List<String>> receive(int limit, Options options, Destination destination)
+    public CallResult<List<String>> receive(int limit, Options options, Destination destination)
             throws IOException, InterruptedException {
         List<String> undelivered = List.of();
         try (ReservedMemory heap =
-                services.memory().reading().takeToGoOn(FETCH_BYTES + JSON_BYTES)) {
+                services.memory().reading().takeInProgress(FETCH_BYTES + JSON_BYTES)) {
             long requestedMs = services.clock().nowMs();
-            Answer<Received> answer =
+            CallResult<Received> response =
                     queue().flatMap(_ -> session.receive(limit, FETCH_BYTES, options.lockMs()));
-            if (!(answer instanceof Answer.Given<Received>(Received received))) {
-                return answer.map(_ -> List.of());
+            if (!(response instanceof CallResult.Success<Received>(Received received))) {
+                return response.map(_ -> List.of());
             }
             hasFoundQueue = true;
             var json = new JsonBytes(1024);
@@ -187,16 +187,16 @@ public final class QueueWorker {
             if (encoded.isEmpty()
                     || !destination.offer(
                             json, jobs.subList(0, encoded.size()), received.lockMs())) {
-                return Answer.of(List.of());
+                return CallResult.of(List.of());
             }
             undelivered = undelivered.subList(encoded.size(), undelivered.size());
-            permission.hasRead(json.size());
-            return Answer.of(encoded);
+            permission.recordRead(json.size());
+            return CallResult.of(encoded);
         } catch (CorruptBatchException e) {
             // The locks are left to expire, so that the delivery limit applies to these records.
-            return Answer.refused(Read.corrupt(e));
+            return CallResult.failure(Read.corrupt(e));
         } finally {
-            giveBack(undelivered, 0);
+            returnUndelivered(undelivered, 0);
         }
     }
 
@@ -268,17 +268,21 @@ public final class QueueWorker {
     }
 
     /** May be called from any thread. */
-    public CompletableFuture<Answer<List<QueueResult>>> settle(Settlement asked) {
+    public CompletableFuture<CallResult<List<QueueResult>>> settle(Settlement request) {
         return queue().thenRequest(_ ->
-                settle(asked.receipts(), asked.kind().action, asked.millis(), asked.reason()));
+                settle(
+                        request.receipts(),
+                        request.kind().action,
+                        request.millis(),
+                        request.reason()));
     }
 
-    private CompletableFuture<Answer<List<QueueResult>>> settle(
+    private CompletableFuture<CallResult<List<QueueResult>>> settle(
             List<String> receipts, Action action, long millis, @Nullable String reason) {
         return unchecked
                 .settle(receipts, action, millis, reason)
                 .thenApply(response -> {
-                    if (response instanceof Answer.Given<List<QueueResult>>(var results)) {
+                    if (response instanceof CallResult.Success<List<QueueResult>>(var results)) {
                         session.onSettled(receipts, action, millis, results);
                         if (results.contains(QueueResult.DONE)) {
                             hasFoundQueue = true;
@@ -289,7 +293,7 @@ public final class QueueWorker {
     }
 
     /** Unlocks records that did not reach the client, without spending an attempt. */
-    public void giveBack(List<String> receipts, long delayMs) {
+    public void returnUndelivered(List<String> receipts, long delayMs) {
         if (!receipts.isEmpty()) {
             var _ = settle(receipts, Action.RETURN, delayMs, null).join();
             wake();
@@ -297,7 +301,7 @@ public final class QueueWorker {
     }
 
     /** Whether {@link #receive} delivered nothing, but a later call may. */
-    public static boolean isWorthRepeating(Answer<List<String>> result) {
+    public static boolean isWorthRepeating(CallResult<List<String>> result) {
         return result.fold(
                 List::isEmpty,
                 why ->
@@ -306,13 +310,14 @@ public final class QueueWorker {
     }
 
     /** Waits, up to the given time, until the call that had this result is worth retrying. */
-    public void awaitRetry(Answer<List<String>> result, long waitMs, BooleanSupplier isDisconnected)
+    public void awaitRetry(
+            CallResult<List<String>> result, long waitMs, BooleanSupplier isDisconnected)
             throws InterruptedException {
         // A watch would keep reporting a record on its last attempt, which this worker cannot
         // acquire.
         if (session.holding().isPassedOver()
                 || !(result.flatMap(_ -> queue())
-                        instanceof Answer.Given<WorkQueue>(WorkQueue queue))) {
+                        instanceof CallResult.Success<WorkQueue>(WorkQueue queue))) {
             pause(Math.min(waitMs, RETRY_MS));
             return;
         }

@@ -3,7 +3,7 @@ package io.taffrail.gateway.queue;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFields;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A worker's request to acknowledge, release, reject or renew records.
+ *
  * @param millis the delay of a nack, the lock duration of a renewal, or {@link
- * QueueCommand#BY_SETTING}
+ *     QueueCommand#BY_SETTING}
  */
 public record Settlement(Kind kind, List<String> receipts, long millis, @Nullable String reason) {
 
@@ -91,11 +92,11 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
     }
 
     /** The error of the whole request, if all receipts have failed for the same reason. */
-    public @Nullable Rejected commonError(List<QueueResult> results) {
-        Rejected first = results.isEmpty() ? null : results.getFirst().error();
+    public @Nullable Rejection commonError(List<QueueResult> results) {
+        Rejection first = results.isEmpty() ? null : results.getFirst().error();
         return first != null
                         && results.stream().allMatch(each -> each.hasFailedWith(first.reason()))
-                ? new Rejected(
+                ? new Rejection(
                         first.reason(),
                         "receipt \"%s\"%s: %s"
                                 .formatted(
@@ -110,7 +111,7 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
         out.ascii("\"results\":[");
         for (int i = 0; i < results.size(); i++) {
             out.ascii(i == 0 ? "{\"receipt\":" : ",{\"receipt\":").string(shown(i));
-            Rejected error = results.get(i).error();
+            Rejection error = results.get(i).error();
             if (error == null) {
                 out.ascii(",\"status\":")
                         .string(results.get(i).isUnchanged() ? "already_finished" : "ok");

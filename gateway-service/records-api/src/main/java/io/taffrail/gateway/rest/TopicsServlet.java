@@ -26,7 +26,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.search.KeyPartitions;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.stream.Subscriptions;
-import io.taffrail.gateway.table.OpenTransactions;
+import io.taffrail.gateway.table.OpenTransactionWaiter;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.kernel.runtime.Clock;
@@ -90,7 +90,7 @@ public final class TopicsServlet extends RouteServlet {
                         conditional,
                         recordsIn,
                         clock,
-                        new OpenTransactions(reader, Scheduler.SYSTEM),
+                        new OpenTransactionWaiter(reader, Scheduler.SYSTEM),
                         schemas);
         var proxyProduce = new ProxyProduce(pipeline, schemas, clock);
         var proxyTopics = new ProxyTopics(pipeline.topics(), reader);

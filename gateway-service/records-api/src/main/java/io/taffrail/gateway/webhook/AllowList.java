@@ -109,6 +109,7 @@ public final class AllowList {
 
     /**
      * Error messages omit the URL, which can contain a credential.
+     *
      * @throws IllegalArgumentException if no request can be sent to it, regardless of the list
      */
     public static URI parse(String url) {
@@ -158,7 +159,7 @@ public final class AllowList {
     }
 
     /** Returns why the URL is not allowed, or null. Does not resolve its host. */
-    public @Nullable String objection(URI url) {
+    public @Nullable String violation(URI url) {
         Origin origin = origin(url);
         return origins.stream().anyMatch(each -> each.matches(origin))
                 ? null
@@ -170,10 +171,10 @@ public final class AllowList {
      * Returns why the URL or one of its addresses is not allowed, or null. A host that does not
      * resolve yet is accepted.
      */
-    public @Nullable String objection(URI url, Resolver resolver) {
-        String objection = objection(url);
-        if (objection != null) {
-            return objection;
+    public @Nullable String violation(URI url, Resolver resolver) {
+        String rejection = violation(url);
+        if (rejection != null) {
+            return rejection;
         }
         try {
             var _ = addresses(origin(url).host, origin(url).port, resolver);

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.webhook;
 
 import io.taffrail.gateway.delivery.Attempt;
-import io.taffrail.gateway.delivery.Outcome;
+import io.taffrail.gateway.delivery.AttemptOutcome;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -20,7 +20,7 @@ final class AttemptLog {
     private final Deque<Attempt> failures = new ArrayDeque<>();
 
     synchronized void add(Attempt attempt) {
-        Deque<Attempt> kept = attempt.outcome() == Outcome.DELIVERED ? successes : failures;
+        Deque<Attempt> kept = attempt.outcome() == AttemptOutcome.DELIVERED ? successes : failures;
         kept.addFirst(attempt);
         if (kept.size() > KEPT) {
             kept.removeLast();

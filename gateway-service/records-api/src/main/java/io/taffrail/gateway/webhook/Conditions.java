@@ -1,9 +1,9 @@
 package io.taffrail.gateway.webhook;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.CallerRights;
+import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.access.Credential;
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.kernel.access.Creator;
@@ -12,7 +12,7 @@ import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.net.URI;
 import java.util.List;
@@ -33,24 +33,24 @@ final class Conditions {
     private final CallerAccess creator;
     private final Creator identity;
     private final Supplier<Unauthenticated> policy;
-    private final ReadRight permission;
+    private final ReadPermission permission;
     private final @Nullable String notAllowed;
     private volatile Derived derived;
 
     Conditions(
             Webhook webhook,
             Supplier<MetadataImage> images,
-            CallerRights rights,
+            CallerPermissions permissions,
             Supplier<Unauthenticated> policy,
             AllowList targets) {
         this.webhook = webhook;
         this.images = images;
         this.policy = policy;
         this.identity = new Creator(webhook.creator(), webhook.authorizedMs());
-        this.creator = rights.of(identity.runsAs(policy.get()), Credential.LASTING, null);
+        this.creator = permissions.of(identity.runsAs(policy.get()), Credential.LASTING, null);
         this.permission =
-                new ReadRight(creator, List.of(webhook.id().topic()), webhook.id().group());
-        this.notAllowed = targets.objection(URI.create(webhook.url()));
+                new ReadPermission(creator, List.of(webhook.id().topic()), webhook.id().group());
+        this.notAllowed = targets.violation(URI.create(webhook.url()));
         this.derived = derive(images.get());
     }
 
@@ -89,15 +89,15 @@ final class Conditions {
     }
 
     /** Why no record may be sent now, or null. */
-    @Nullable WebhookStatus obstacle() {
+    @Nullable WebhookStatus blockingStatus() {
         if (notAllowed != null) {
             return new WebhookStatus(State.BLOCKED, notAllowed);
         }
-        String invalid = identity.objection(policy.get(), images.get().access());
+        String invalid = identity.rejection(policy.get(), images.get().access());
         if (invalid != null) {
             return new WebhookStatus(State.BLOCKED, invalid + ": send PUT again as another user");
         }
-        Rejected denied = permission.objection();
+        Rejection denied = permission.rejection();
         if (denied != null) {
             return new WebhookStatus(State.BLOCKED, denied.message());
         }
@@ -116,6 +116,6 @@ final class Conditions {
     }
 
     void countSent(int bytes) {
-        permission.hasRead(bytes);
+        permission.recordRead(bytes);
     }
 }

@@ -1,14 +1,14 @@
 package io.taffrail.gateway.webhook;
 
-import io.taffrail.gateway.delivery.Delivery;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Message;
-import io.taffrail.gateway.delivery.RecordId;
+import io.taffrail.gateway.delivery.WebhookDelivery;
+import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.QueueSession;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.Receipt;
@@ -47,7 +47,7 @@ final class DeliverySource {
     private final String group;
     private final DeliveryMemory.Account memory;
     private final Settlements settlements;
-    private volatile long lackingBytes;
+    private volatile long missingBytes;
 
     DeliverySource(
             QueueServices services,
@@ -64,20 +64,21 @@ final class DeliverySource {
 
     /** False while there is still no memory for the record that was last returned to the queue. */
     boolean hasRoom(Priority priority) {
-        return lackingBytes == 0 || memory.hasRoom(lackingBytes, priority);
+        return missingBytes == 0 || memory.hasRoom(missingBytes, priority);
     }
 
-    Answer<List<Delivery>> receive(int recordsMax, Priority priority) throws InterruptedException {
+    CallResult<List<WebhookDelivery>> receive(int recordsMax, Priority priority)
+            throws InterruptedException {
         // Otherwise records would be sent undecoded, and never be redelivered.
         if (services.schemas().state() == null) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.LEADER_NOT_AVAILABLE,
                     "this gateway has not read topic %s yet: check that its leader is up"
                             .formatted(StateTopics.SCHEMAS));
         }
-        try (ReservedMemory heap = services.memory().reading().takeToGoOn(FETCH_BYTES)) {
-            long lockedMs = services.stopwatchMs();
-            lackingBytes = 0;
+        try (ReservedMemory heap = services.memory().reading().takeInProgress(FETCH_BYTES)) {
+            long lockedMs = services.monotonicMs();
+            missingBytes = 0;
             return session.receive(recordsMax, FETCH_BYTES, LOCK_MS)
                     .flatMap(received -> encode(received, lockedMs, priority, heap));
         }
@@ -88,7 +89,7 @@ final class DeliverySource {
         return session.close(WorkerSession.Step.RETURN);
     }
 
-    private Answer<List<Delivery>> encode(
+    private CallResult<List<WebhookDelivery>> encode(
             Received received, long lockedMs, Priority priority, ReservedMemory heap) {
         var encoder = new Encoder(lockedMs, priority);
         for (Received.Part part : received.parts()) {
@@ -97,15 +98,15 @@ final class DeliverySource {
             } catch (CorruptBatchException e) {
                 // The other locks are left to expire, so that the delivery limit applies.
                 if (encoder.deliveries.isEmpty()) {
-                    return Answer.refused(Read.corrupt(e));
+                    return CallResult.failure(Read.corrupt(e));
                 }
             }
         }
-        return Answer.of(encoder.deliveries);
+        return CallResult.of(encoder.deliveries);
     }
 
     private final class Encoder {
-        final List<Delivery> deliveries = new ArrayList<>();
+        final List<WebhookDelivery> deliveries = new ArrayList<>();
         private final JsonBytes json = new JsonBytes(1024);
         private final long lockedMs;
         private final Priority priority;
@@ -126,7 +127,7 @@ final class DeliverySource {
                             + first.partition()
                             + "_";
             Read.Records all = part.batches();
-            while (!left.isEmpty() && lackingBytes == 0) {
+            while (!left.isEmpty() && missingBytes == 0) {
                 FetchedChunk chunk =
                         FetchedChunk.of(
                                 new Read.Records(
@@ -141,21 +142,21 @@ final class DeliverySource {
                 chunk.encode(ENCODING, records, json, () -> take(jobs.next(), idPrefix));
                 left = left.subList(records.cardinality(), left.size());
             }
-            left.forEach(job -> settlements.add(job.receipt(), Verdict.RETURN));
+            left.forEach(job -> settlements.add(job.receipt(), Settlement.RETURN));
         }
 
         private void take(Job job, String idPrefix) {
             long bytes = json.size() + DELIVERY_OVERHEAD_BYTES;
             Reservation reserved = memory.take(bytes, priority);
             if (reserved == null) {
-                lackingBytes = bytes;
-                settlements.add(job.receipt(), Verdict.RETURN);
+                missingBytes = bytes;
+                settlements.add(job.receipt(), Settlement.RETURN);
             } else {
-                var record = new RecordId(job.partition(), job.offset());
+                var record = new WebhookRecordId(job.partition(), job.offset());
                 // Without the comma that follows an array element.
                 byte[] body = Arrays.copyOf(json.array(), json.size() - 1);
                 var message = new Message(idPrefix + job.offset(), record, body);
-                deliveries.add(new Delivery(job, record, message, lockedMs, reserved));
+                deliveries.add(new WebhookDelivery(job, record, message, lockedMs, reserved));
             }
             json.clear();
         }

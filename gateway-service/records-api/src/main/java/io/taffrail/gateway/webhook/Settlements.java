@@ -1,6 +1,6 @@
 package io.taffrail.gateway.webhook;
 
-import io.taffrail.gateway.delivery.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.runtime.Scheduler;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Settlements {
 
-    private record Kind(Verdict verdict, @Nullable String reason) {}
+    private record Kind(Settlement verdict, @Nullable String reason) {}
 
     private final WorkQueue queue;
     private Map<Kind, List<String>> waiting = new HashMap<>();
@@ -27,11 +27,11 @@ final class Settlements {
         this.queue = queue;
     }
 
-    void add(String receipt, Verdict verdict) {
+    void add(String receipt, Settlement verdict) {
         add(receipt, verdict, null);
     }
 
-    synchronized void add(String receipt, Verdict verdict, @Nullable String reason) {
+    synchronized void add(String receipt, Settlement verdict, @Nullable String reason) {
         waiting.computeIfAbsent(new Kind(verdict, reason), _ -> new ArrayList<>()).add(receipt);
         waitingCount++;
         if (idle.isDone()) {

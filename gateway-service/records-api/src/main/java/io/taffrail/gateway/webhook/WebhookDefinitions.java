@@ -1,7 +1,7 @@
 package io.taffrail.gateway.webhook;
 
 import io.taffrail.gateway.link.Accounts;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
@@ -15,8 +15,8 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.ArrayList;
@@ -72,12 +72,13 @@ public final class WebhookDefinitions {
     }
 
     /** Checks the settings without applying them. */
-    public Answer<Done> validate(Webhook.Id id, List<ConfigChange> changes, Caller caller) {
+    public CallResult<Done> validate(Webhook.Id id, List<ConfigChange> changes, Caller caller) {
         return configure(id, changes, caller, true);
     }
 
     /** Creates or replaces a webhook, on behalf of its creator. */
-    public Answer<Done> put(Webhook webhook, @Nullable Webhook before, List<ConfigChange> changes) {
+    public CallResult<Done> put(
+            Webhook webhook, @Nullable Webhook before, List<ConfigChange> changes) {
         Webhook.Id id = webhook.id();
         Caller caller = webhook.creator();
         return configure(id, changes, caller, false)
@@ -94,13 +95,13 @@ public final class WebhookDefinitions {
     /**
      * Once the queue exists, the setting could only skip the first records of a recreated topic.
      */
-    private Answer<Done> unsetStart(Webhook.Id id, Caller caller) {
+    private CallResult<Done> unsetStart(Webhook.Id id, Caller caller) {
         Predicate<MetadataImage> isUnset =
                 image ->
                         !image.configs(ConfigResource.group(id.group()))
                                 .containsKey(ShareConfigs.OFFSET_RESET);
         if (isUnset.test(services.metadata().image())) {
-            return Answer.of(Done.DONE);
+            return CallResult.of(Done.DONE);
         }
         var unset = new ConfigChange(ShareConfigs.OFFSET_RESET, null);
         return configure(id, List.of(unset), caller, false).map(_ -> await(isUnset));
@@ -112,20 +113,20 @@ public final class WebhookDefinitions {
                 .allMatch(each -> each.value() == null || stored.containsKey(each.name()));
     }
 
-    private Answer<Done> configure(
+    private CallResult<Done> configure(
             Webhook.Id id, List<ConfigChange> changes, Caller caller, boolean isDryRun) {
         return changes.isEmpty()
-                ? Answer.of(Done.DONE)
+                ? CallResult.of(Done.DONE)
                 : admin(caller)
                         .alterConfigs(ConfigResource.group(id.group()), changes, isDryRun)
                         .join();
     }
 
-    private Answer<Done> createDeadLetterTopic(List<ConfigChange> changes, Caller caller) {
+    private CallResult<Done> createDeadLetterTopic(List<ConfigChange> changes, Caller caller) {
         String name = deadLetterTopic();
         return changes.contains(new ConfigChange(ShareConfigs.DEAD_LETTER_TOPIC, name))
                 ? new QueueCreation(services, caller).createDeadLetterTopic(name)
-                : Answer.of(Done.DONE);
+                : CallResult.of(Done.DONE);
     }
 
     /**
@@ -133,14 +134,14 @@ public final class WebhookDefinitions {
      *
      * @param webhook null deletes it
      */
-    public Answer<Done> store(
+    public CallResult<Done> store(
             Webhook.Id id, @Nullable Webhook webhook, @Nullable Webhook before, Caller caller) {
         UUID replaced = before == null ? null : before.revision();
-        Answer<Done> result =
+        CallResult<Done> result =
                 new Accounts(services.metadata(), services.cluster())
                         .change(caller, new ChangeWebhook(id, webhook, replaced))
                         .join();
-        if (result instanceof Answer.Given<Done>) {
+        if (result instanceof CallResult.Success<Done>) {
             awaitReplaced(id, before);
         }
         return result;
@@ -157,16 +158,16 @@ public final class WebhookDefinitions {
     }
 
     /** Must be called on the webhook's gateway, whose worker would otherwise recreate the queue. */
-    public Answer<Done> delete(Webhook webhook, Caller caller) {
+    public CallResult<Done> delete(Webhook webhook, Caller caller) {
         Webhook.Id id = webhook.id();
         return store(id, null, webhook, caller)
                 .flatMap(_ -> {
                     workers.awaitStopped(id);
                     return deleteQueue(id, caller)
                             .fold(
-                                    Answer::of,
+                                    CallResult::of,
                                     why ->
-                                            Answer.refused(
+                                            CallResult.failure(
                                                     why.reason(),
                                                     "%s was deleted, but its group %s remains: %s"
                                                             .formatted(
@@ -176,7 +177,7 @@ public final class WebhookDefinitions {
                 });
     }
 
-    private Answer<Done> deleteQueue(Webhook.Id id, Caller caller) {
+    private CallResult<Done> deleteQueue(Webhook.Id id, Caller caller) {
         List<ConfigChange> unset =
                 services
                         .metadata()
@@ -186,13 +187,13 @@ public final class WebhookDefinitions {
                         .stream()
                         .map(name -> new ConfigChange(name, null))
                         .toList();
-        Answer<Done> deleted = queue(id, caller).flatMap(queue -> queue.delete().join());
+        CallResult<Done> deleted = queue(id, caller).flatMap(queue -> queue.delete().join());
         return ignoring(deleted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.GROUP_ID_NOT_FOUND)
                 .flatMap(_ -> {
                     // If this fails, only the name of an empty group remains.
                     var _ =
                             services.cluster()
-                                    .groupDirectory(Access.toEverything(caller))
+                                    .groupDirectory(Access.unrestricted(caller))
                                     .delete(id.group())
                                     .join();
                     return configure(id, unset, caller, false);
@@ -202,19 +203,19 @@ public final class WebhookDefinitions {
                         await(image -> image.configs(ConfigResource.group(id.group())).isEmpty()));
     }
 
-    private static Answer<Done> ignoring(Answer<Done> result, ErrorCode... reasons) {
-        return result instanceof Answer.Refused<Done>(Rejected why)
+    private static CallResult<Done> ignoring(CallResult<Done> result, ErrorCode... reasons) {
+        return result instanceof CallResult.Failure<Done>(Rejection why)
                         && List.of(reasons).contains(why.reason())
-                ? Answer.of(Done.DONE)
+                ? CallResult.of(Done.DONE)
                 : result;
     }
 
-    private Answer<WorkQueue> queue(Webhook.Id id, Caller caller) {
+    private CallResult<WorkQueue> queue(Webhook.Id id, Caller caller) {
         return services.directory()
-                .map(queues -> queues.of(id.topic(), id.group(), Access.toEverything(caller)));
+                .map(queues -> queues.of(id.topic(), id.group(), Access.unrestricted(caller)));
     }
 
     private ClusterAdmin admin(Caller caller) {
-        return services.cluster().admin(Access.toEverything(caller));
+        return services.cluster().admin(Access.unrestricted(caller));
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.webhook;
 
-import io.taffrail.gateway.access.CallerRights;
+import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.queue.QueueServices;
@@ -10,12 +10,13 @@ import java.util.function.Supplier;
 
 /**
  * The services that a gateway's webhooks share.
+ *
  * @param onAttempt called after each request, on any thread
  */
 public record WebhookServices(
         int nodeId,
         QueueServices queues,
-        CallerRights rights,
+        CallerPermissions permissions,
         Supplier<Unauthenticated> unauthenticated,
         AllowList targets,
         AllowList.Resolver resolver,

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The delivery status of a webhook, as known to its gateway.
+ *
  * @param problem why records are not being delivered, or the failure of the latest request
  */
 public record WebhookStatus(State state, @Nullable String problem) {

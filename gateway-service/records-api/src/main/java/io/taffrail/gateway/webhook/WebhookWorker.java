@@ -1,15 +1,15 @@
 package io.taffrail.gateway.webhook;
 
 import io.taffrail.gateway.delivery.Attempt;
-import io.taffrail.gateway.delivery.Delivery;
+import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
-import io.taffrail.gateway.delivery.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;
-import io.taffrail.gateway.delivery.Outcome;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.delivery.WebhookDelivery;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.gateway.link.WorkQueue;
@@ -18,8 +18,8 @@ import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +43,8 @@ final class WebhookWorker {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookWorker.class);
 
-    private static final long START_WITHIN_MS = DeliverySource.LOCK_MS - Sender.TIMEOUT_MS - 5_000;
+    private static final long START_WITHIN_MS =
+            DeliverySource.LOCK_MS - WebhookSender.TIMEOUT_MS - 5_000;
 
     private static final long TICK_MS = 250;
     private static final long WATCH_MS = 5_000;
@@ -90,7 +91,7 @@ final class WebhookWorker {
         this.sender = sender;
         String group = webhook.id().group();
         // Conditions checks the permissions. A record that was sent is settled even without them.
-        this.queue = queues.of(webhook.id().topic(), group, Access.toEverything(webhook.creator()));
+        this.queue = queues.of(webhook.id().topic(), group, Access.unrestricted(webhook.creator()));
 
         this.memory = shared.memory().open();
         this.dispatcher =
@@ -120,11 +121,11 @@ final class WebhookWorker {
 
     /** Thread-safe. */
     WebhookStatus status() {
-        WebhookStatus obstacle = conditions.obstacle();
-        if (obstacle != null && obstacle.state() == State.BLOCKED) {
-            return obstacle;
+        WebhookStatus blocking = conditions.blockingStatus();
+        if (blocking != null && blocking.state() == State.BLOCKED) {
+            return blocking;
         }
-        State state = obstacle != null ? State.PAUSED : isProbing ? State.PROBING : State.ACTIVE;
+        State state = blocking != null ? State.PAUSED : isProbing ? State.PROBING : State.ACTIVE;
         String ofQueue = queueProblem;
         return new WebhookStatus(state, ofQueue != null ? ofQueue : endpointProblem);
     }
@@ -136,13 +137,13 @@ final class WebhookWorker {
                     step();
                 } catch (RuntimeException e) {
                     LOG.error("{} failed, and will retry", webhook, e);
-                    nextReceiveMs = services.stopwatchMs() + WATCH_MS;
+                    nextReceiveMs = services.monotonicMs() + WATCH_MS;
                 }
-                long nowMs = services.stopwatchMs();
+                long nowMs = services.monotonicMs();
                 long dueMs = dispatcher.notBeforeMs();
                 handleResults(dueMs >= nowMs ? Math.min(TICK_MS, dueMs - nowMs + 1) : TICK_MS);
             }
-            windDown();
+            shutDown();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -164,7 +165,7 @@ final class WebhookWorker {
     }
 
     private void step() {
-        if (isPausing || conditions.obstacle() != null) {
+        if (isPausing || conditions.blockingStatus() != null) {
             dispatcher.returnWaiting();
             return;
         }
@@ -177,7 +178,7 @@ final class WebhookWorker {
         if (wanted > 0
                 && !isReceiving
                 && records.isDone()
-                && services.stopwatchMs() >= nextReceiveMs
+                && services.monotonicMs() >= nextReceiveMs
                 && settlements.waitingCount() < UNSETTLED_MAX
                 && source.hasRoom(dispatcher.priority())) {
             receive(wanted, dispatcher.priority());
@@ -187,26 +188,29 @@ final class WebhookWorker {
     private void receive(int wanted, Priority priority) {
         isReceiving = true;
         Thread.startVirtualThread(() -> {
-            Answer<List<Delivery>> result = tryToReceive(wanted, priority);
+            CallResult<List<WebhookDelivery>> result = tryToReceive(wanted, priority);
             mailbox.add(() -> onReceived(result));
         });
     }
 
-    private Answer<List<Delivery>> tryToReceive(int wanted, Priority priority) {
+    private CallResult<List<WebhookDelivery>> tryToReceive(int wanted, Priority priority) {
         try {
             return source.receive(wanted, priority);
         } catch (InterruptedException | RuntimeException e) {
             LOG.error("{} could not read its records", webhook, e);
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.UNKNOWN_SERVER_ERROR, "internal error in the gateway; see its log");
         }
     }
 
-    private void onReceived(Answer<List<Delivery>> result) {
+    private void onReceived(CallResult<List<WebhookDelivery>> result) {
         isReceiving = false;
-        queueProblem = result instanceof Answer.Refused<?>(Rejected why) ? why.message() : null;
-        if (!(result instanceof Answer.Given<List<Delivery>>(List<Delivery> deliveries))) {
-            nextReceiveMs = services.stopwatchMs() + TICK_MS;
+        queueProblem =
+                result instanceof CallResult.Failure<?>(Rejection why) ? why.message() : null;
+        if (!(result
+                instanceof
+                CallResult.Success<List<WebhookDelivery>>(List<WebhookDelivery> deliveries))) {
+            nextReceiveMs = services.monotonicMs() + TICK_MS;
         } else if (!deliveries.isEmpty()) {
             dispatcher.add(deliveries);
         } else if (!isStopped) {
@@ -216,9 +220,9 @@ final class WebhookWorker {
     }
 
     private void onFinished(Attempt attempt) {
-        endpointProblem = attempt.outcome() == Outcome.DELIVERED ? null : attempt.problem();
+        endpointProblem = attempt.outcome() == AttemptOutcome.DELIVERED ? null : attempt.problem();
         isProbing = dispatcher.isProbing();
-        if (attempt.outcome() == Outcome.GONE && !isPausing && !isStopped) {
+        if (attempt.outcome() == AttemptOutcome.GONE && !isPausing && !isStopped) {
             pause();
         }
     }
@@ -229,27 +233,29 @@ final class WebhookWorker {
         isPausing = true;
         var _ =
                 services.cluster()
-                        .admin(Access.toEverything(webhook.creator()))
+                        .admin(Access.unrestricted(webhook.creator()))
                         .alterConfigs(
                                 ConfigResource.group(webhook.id().group()),
                                 List.of(new ConfigChange(ShareConfigs.PAUSED, "true")))
                         .thenCompose(_ ->
                                 services.metadata()
-                                        .await(_ -> conditions.obstacle() != null, STOP_WAIT_MS))
+                                        .await(
+                                                _ -> conditions.blockingStatus() != null,
+                                                STOP_WAIT_MS))
                         .whenComplete((_, _) -> mailbox.add(() -> isPausing = false));
     }
 
     /** Lets requests finish, and returns all other records without counting an attempt. */
-    private void windDown() throws InterruptedException {
+    private void shutDown() throws InterruptedException {
         records.cancel(false);
-        long startMs = services.stopwatchMs();
+        long startMs = services.monotonicMs();
         while (isReceiving) {
             handleResults(TICK_MS);
         }
         dispatcher.returnWaiting();
         while (!requests.isEmpty()
-                && services.stopwatchMs() - startMs
-                        < (isCancelling ? STOP_WAIT_MS : Sender.TIMEOUT_MS)) {
+                && services.monotonicMs() - startMs
+                        < (isCancelling ? STOP_WAIT_MS : WebhookSender.TIMEOUT_MS)) {
             handleResults(TICK_MS);
         }
         requests.forEach(Thread::interrupt);
@@ -259,7 +265,7 @@ final class WebhookWorker {
     private final class Ports implements Dispatcher.Ports {
         @Override
         public long nowMs() {
-            return services.stopwatchMs();
+            return services.monotonicMs();
         }
 
         @Override
@@ -289,7 +295,7 @@ final class WebhookWorker {
         }
 
         @Override
-        public void settle(Job job, Verdict verdict, @Nullable String reason) {
+        public void settle(Job job, Settlement verdict, @Nullable String reason) {
             settlements.add(job.receipt(), verdict, reason);
         }
     }

@@ -3,14 +3,14 @@ package io.taffrail.gateway.webhook;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.Message;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class WebhookWorkers implements AutoCloseable {
     private final Map<WebhookWorker, Webhook.Id> stopping = new ConcurrentHashMap<>();
     private final Semaphore tests = new Semaphore(TESTS_MAX);
     private final Object senderLock = new Object();
-    private volatile @Nullable Sender sender;
+    private volatile @Nullable WebhookSender sender;
     private MetadataImage followed = MetadataImage.EMPTY;
     private boolean isClosed;
 
@@ -59,8 +59,10 @@ public final class WebhookWorkers implements AutoCloseable {
 
     /** The gateway that delivers the webhook, or {@link PartitionImage#NO_COORDINATOR}. */
     public static int owner(Webhook.Id id, MetadataImage image) {
-        PartitionImage shard = CoordinatorShards.shardOf(id.group(), image);
-        return shard == null ? PartitionImage.NO_COORDINATOR : shard.coordinator();
+        PartitionImage coordinatorPartition = CoordinatorPartitioner.partitionOf(id.group(), image);
+        return coordinatorPartition == null
+                ? PartitionImage.NO_COORDINATOR
+                : coordinatorPartition.coordinator();
     }
 
     /** Starts and stops workers to match the current metadata. It does not block. */
@@ -69,7 +71,8 @@ public final class WebhookWorkers implements AutoCloseable {
         if (isClosed
                 || image == followed
                 || !(services.queues().directory()
-                        instanceof Answer.Given<WorkQueue.Directory>(WorkQueue.Directory queues))) {
+                        instanceof
+                        CallResult.Success<WorkQueue.Directory>(WorkQueue.Directory queues))) {
             return;
         }
         followed = image;
@@ -104,7 +107,7 @@ public final class WebhookWorkers implements AutoCloseable {
                 new Conditions(
                         webhook,
                         services.queues().metadata()::image,
-                        services.rights(),
+                        services.permissions(),
                         services.unauthenticated(),
                         services.targets());
         URI url = URI.create(webhook.url());
@@ -136,8 +139,8 @@ public final class WebhookWorkers implements AutoCloseable {
     }
 
     /** Created by the first request, so that a gateway without webhooks does not load it. */
-    private Sender sender() {
-        Sender known = sender;
+    private WebhookSender sender() {
+        WebhookSender known = sender;
         if (known != null) {
             return known;
         }
@@ -149,7 +152,7 @@ public final class WebhookWorkers implements AutoCloseable {
                                 + Webhook.COUNT_MAX
                                 + TESTS_MAX;
                 known =
-                        new Sender(
+                        new WebhookSender(
                                 services.targets(),
                                 services.resolver(),
                                 connectionsMax,
@@ -160,17 +163,17 @@ public final class WebhookWorkers implements AutoCloseable {
         }
     }
 
-    private synchronized Answer<Running> find(Webhook.Id id) {
+    private synchronized CallResult<Running> find(Webhook.Id id) {
         follow();
         Running found = running.get(id);
         return found != null
-                ? Answer.of(found)
-                : Answer.refused(
+                ? CallResult.of(found)
+                : CallResult.failure(
                         ErrorCode.COORDINATOR_NOT_AVAILABLE,
                         id + " is moving to another gateway: retry");
     }
 
-    public Answer<WebhookStatus> status(Webhook.Id id) {
+    public CallResult<WebhookStatus> status(Webhook.Id id) {
         return find(id).map(found -> found.worker.status());
     }
 
@@ -181,19 +184,19 @@ public final class WebhookWorkers implements AutoCloseable {
     }
 
     /** Newest first. */
-    public Answer<List<Attempt>> attempts(Webhook.Id id) {
+    public CallResult<List<Attempt>> attempts(Webhook.Id id) {
         return find(id).map(found -> found.attempts.newestFirst());
     }
 
     /** Sends a test request that has no record, and waits for its result. */
-    public Answer<Attempt> test(Webhook webhook) {
+    public CallResult<Attempt> test(Webhook webhook) {
         URI url = URI.create(webhook.url());
-        String objection = services.targets().objection(url);
-        if (objection != null) {
-            return Answer.refused(ErrorCode.POLICY_VIOLATION, objection);
+        String rejection = services.targets().violation(url);
+        if (rejection != null) {
+            return CallResult.failure(ErrorCode.POLICY_VIOLATION, rejection);
         }
         if (!tests.tryAcquire()) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "this gateway has reached its limit of %d test requests in flight: retry"
                             .formatted(TESTS_MAX));
@@ -238,7 +241,7 @@ public final class WebhookWorkers implements AutoCloseable {
             running.clear();
         }
         await(List.copyOf(stopping.keySet()));
-        Sender used = sender;
+        WebhookSender used = sender;
         if (used != null) {
             used.close();
         }

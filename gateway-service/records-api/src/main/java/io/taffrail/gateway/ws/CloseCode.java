@@ -21,14 +21,14 @@ public final class CloseCode {
     public static final int DUPLICATE_ID = 4409;
     public static final int SLOW_CONSUMER = 4410;
 
-    private static final int OWN = 4000;
+    private static final int APPLICATION_BASE = 4000;
     private static final int REASON_BYTES_MAX = 123;
 
     private CloseCode() {}
 
     /** The close code for an HTTP status. */
     public static int ofStatus(int status) {
-        return OWN + status;
+        return APPLICATION_BASE + status;
     }
 
     /** Whether a close frame may have this code (RFC 6455, section 7.4, and IANA's registry). */

@@ -3,8 +3,8 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.ReaderStart;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.queue.QueueWorker;
@@ -36,7 +36,7 @@ sealed interface Command {
             long creditRecords,
             long creditBytes)
             implements Command {
-        Answer<ReaderStart> resolve(GroupServices services) {
+        CallResult<ReaderStart> resolve(GroupServices services) {
             return services.resolve(options, group, new Credit(creditRecords, creditBytes));
         }
     }
@@ -50,7 +50,7 @@ sealed interface Command {
             implements Command {}
 
     /** Acknowledges, releases, rejects or renews records of a queue. */
-    record Settle(String id, Settlement asked) implements Command {}
+    record Settle(String id, Settlement settlement) implements Command {}
 
     record Grant(String id, long records, long bytes) implements Command {}
 
@@ -62,14 +62,15 @@ sealed interface Command {
 
     record Unsubscribe(String id) implements Command {}
 
-    record Produce(String id, String topic, Acks acks, List<NewRecord> records)
+    record Produce(String id, String topic, ProduceAcks acks, List<NewRecord> records)
             implements Command {}
 
     /** Atomically writes records to any topics and commits group offsets. */
-    record Transact(String id, AtomicWrite asked) implements Command {}
+    record Transact(String id, AtomicWrite write) implements Command {}
 
     /**
      * Watches a group's lag.
+     *
      * @param group null for all groups
      */
     record WatchLag(String id, @Nullable String group) implements Command {}

@@ -1,14 +1,14 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
@@ -18,7 +18,7 @@ import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.OnSlow;
 import io.taffrail.gateway.stream.RecordFilter;
-import io.taffrail.gateway.stream.Shape;
+import io.taffrail.gateway.stream.RecordShape;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.transaction.TransactionReader;
@@ -43,7 +43,7 @@ final class CommandParser {
      * The fields of each command, besides {@code type} and {@code id}. Commands without additional
      * fields are not listed, because an unknown field cannot change their meaning.
      */
-    private static final Map<String, Set<String>> KNOWN =
+    private static final Map<String, Set<String>> KNOWN_FIELDS =
             Map.of(
                     "subscribe",
                     Set.of(
@@ -96,43 +96,44 @@ final class CommandParser {
 
     /**
      * Parses a range that {@link JsonObject#isObject} has accepted.
+     *
      * @param caller the sender of the command
      */
     static Command parse(byte[] bytes, int from, int to, CallerAccess caller, long nowMs)
             throws Malformed {
-        JsonFields members = JsonFields.of(new JsonObject(bytes, from, to));
-        String id = members.text("id", "");
-        String type = members.text("type", "");
+        JsonFields fields = JsonFields.of(new JsonObject(bytes, from, to));
+        String id = fields.text("id", "");
+        String type = fields.text("type", "");
         try {
-            Command ofQueue = QueueCommands.parse(type, id, members);
+            Command ofQueue = QueueCommands.parse(type, id, fields);
             if (ofQueue != null) {
                 return ofQueue;
             }
-            requireKnown(type, members);
+            requireKnown(type, fields);
             return switch (type) {
-                case "subscribe" -> subscribe(id, members, caller, nowMs);
+                case "subscribe" -> subscribe(id, fields, caller, nowMs);
                 case "credit" ->
                         new Command.Grant(
-                                id, members.number("records", 0), members.number("bytes", 0));
-                case "seek" -> new Command.Seek(id, position(members, "", nowMs));
-                case "ack" -> new Command.Ack(id, acknowledged(members, bytes));
+                                id, fields.number("records", 0), fields.number("bytes", 0));
+                case "seek" -> new Command.Seek(id, position(fields, "", nowMs));
+                case "ack" -> new Command.Ack(id, acknowledged(fields, bytes));
                 case "pause" -> new Command.Pause(id);
                 case "resume" -> new Command.Resume(id);
                 case "unsubscribe" -> new Command.Unsubscribe(id);
-                case "produce" -> produce(id, members, bytes, nowMs);
+                case "produce" -> produce(id, fields, bytes, nowMs);
                 case "transaction" ->
                         new Command.Transact(
                                 id,
                                 TransactionReader.read(
                                         bytes,
-                                        members.get("records"),
-                                        members.get("offsets"),
+                                        fields.get("records"),
+                                        fields.get("offsets"),
                                         nowMs));
                 case "lag" -> {
-                    String group = members.text("group", "");
+                    String group = fields.text("group", "");
                     yield new Command.WatchLag(id, group.isEmpty() ? null : group);
                 }
-                case "auth" -> new Command.Authenticate(id, members.text("token", ""));
+                case "auth" -> new Command.Authenticate(id, fields.text("token", ""));
                 case "ping" -> new Command.Ping(id);
                 default ->
                         throw new IllegalArgumentException(
@@ -146,27 +147,27 @@ final class CommandParser {
         }
     }
 
-    private static void requireKnown(String type, JsonFields members) {
-        Set<String> known = KNOWN.get(type);
+    private static void requireKnown(String type, JsonFields fields) {
+        Set<String> known = KNOWN_FIELDS.get(type);
         if (known != null) {
             Set<String> all = new HashSet<>(known);
             all.add("type");
             all.add("id");
-            members.only(type, all);
+            fields.only(type, all);
         }
     }
 
     private static Command subscribe(
-            String id, JsonFields members, CallerAccess caller, long nowMs) {
-        List<String> topics = members.texts("topics", "an array such as [\"orders\"]");
+            String id, JsonFields fields, CallerAccess caller, long nowMs) {
+        List<String> topics = fields.texts("topics", "an array such as [\"orders\"]");
         if (topics == null) {
             throw new IllegalArgumentException("subscribe requires \"topics\":[\"name\",..]");
         }
-        List<Integer> partitions = partitions(members);
+        List<Integer> partitions = partitions(fields);
         GroupOptions group =
-                GroupOptions.parse(members.text("group", ""), members.text("ack", ""), partitions);
+                GroupOptions.parse(fields.text("group", ""), fields.text("ack", ""), partitions);
         long batchMax =
-                members.object("batch", "{\"max\":100}")
+                fields.object("batch", "{\"max\":100}")
                         .only("batch", Set.of("max"))
                         .number("max", SubscribeOptions.BATCH_MAX_DEFAULT);
         if (batchMax < 1 || batchMax > BATCH_MAX) {
@@ -175,28 +176,28 @@ final class CommandParser {
         }
         var options =
                 new SubscribeOptions(
-                        new ReadRight(caller, topics, group == null ? null : group.group()),
+                        new ReadPermission(caller, topics, group == null ? null : group.group()),
                         partitions,
-                        from(members, group, nowMs),
-                        encoding(members),
-                        filter(members.get("filter")),
-                        members.option(
+                        from(fields, group, nowMs),
+                        encoding(fields),
+                        filter(fields.get("filter")),
+                        fields.option(
                                 "on_slow", OnSlow.BLOCK, OnSlow::parse, "block, skip or close"),
-                        members.option(
+                        fields.option(
                                 "on_reset",
                                 OnReset.EARLIEST,
                                 OnReset::parse,
                                 "earliest, latest or close"),
                         (int) batchMax,
                         SubscribeOptions.NO_LIMIT,
-                        members.option(
+                        fields.option(
                                 "isolation",
                                 Isolation.COMMITTED,
                                 Isolation::parse,
                                 Isolation.NAMES));
-        JsonObject credit = members.get("credit");
+        JsonObject credit = fields.get("credit");
         if (credit == null || !credit.isObject()) {
-            long records = members.number("credit", Credit.UNLIMITED);
+            long records = fields.number("credit", Credit.UNLIMITED);
             return new Command.Subscribe(id, options, group, records, Credit.UNLIMITED);
         }
         JsonFields credits =
@@ -209,26 +210,26 @@ final class CommandParser {
                 credits.number("bytes", Credit.UNLIMITED));
     }
 
-    private static StartPosition from(
-            JsonFields members, @Nullable GroupOptions group, long nowMs) {
+    private static StartPosition from(JsonFields fields, @Nullable GroupOptions group, long nowMs) {
         if (group == null) {
-            return position(members, "latest", nowMs);
+            return position(fields, "latest", nowMs);
         }
-        return !members.has("resume") && members.text("from", "").equals(GroupOptions.COMMITTED)
+        return !fields.has("resume") && fields.text("from", "").equals(GroupOptions.COMMITTED)
                 ? new StartPosition.Latest()
-                : GroupOptions.checked(position(members, "latest", nowMs));
+                : GroupOptions.checked(position(fields, "latest", nowMs));
     }
 
     /** {@code "format":{"key":"auto","value":"auto"}} for records, or {@code "cloudevents"}. */
-    static Encoding encoding(JsonFields members) {
-        JsonObject format = members.get("format");
+    static Encoding encoding(JsonFields fields) {
+        JsonObject format = fields.get("format");
         if (format != null && format.isString()) {
-            return members.option("format", false, Shape::isCloudEvents, "records or cloudevents")
-                    ? Encoding.events(Framing.ELEMENT, Shape.ofEvents(Framing.ELEMENT))
+            return fields.option(
+                            "format", false, RecordShape::isCloudEvents, "records or cloudevents")
+                    ? Encoding.events(Framing.ELEMENT, RecordShape.ofEvents(Framing.ELEMENT))
                     : Encoding.auto(Framing.ELEMENT);
         }
         JsonFields formats =
-                members.object("format", "{\"key\":\"auto\",\"value\":\"auto\"}")
+                fields.object("format", "{\"key\":\"auto\",\"value\":\"auto\"}")
                         .only("format", Set.of("key", "value"));
         String allowed = DataFormat.NAMES;
         return new Encoding(
@@ -237,9 +238,9 @@ final class CommandParser {
                 Framing.ELEMENT);
     }
 
-    private static Command produce(String id, JsonFields members, byte[] bytes, long nowMs) {
-        String topic = members.text("topic", "");
-        JsonObject array = members.get("records");
+    private static Command produce(String id, JsonFields fields, byte[] bytes, long nowMs) {
+        String topic = fields.text("topic", "");
+        JsonObject array = fields.get("records");
         if (topic.isEmpty() || array == null || !array.isArray()) {
             throw new IllegalArgumentException(
                     "produce requires \"topic\":\"name\" and \"records\":[{\"value\":..},..]");
@@ -255,12 +256,15 @@ final class CommandParser {
             }
         }
         return new Command.Produce(
-                id, topic, members.option("acks", Acks.ALL, Acks::parse, "all, 1 or 0"), records);
+                id,
+                topic,
+                fields.option("acks", ProduceAcks.ALL, ProduceAcks::parse, "all, 1 or 0"),
+                records);
     }
 
     /** {@code "offsets":[{"topic":"t","partition":0,"offset":42}]}. */
-    private static Map<TopicPartition, Long> acknowledged(JsonFields members, byte[] bytes) {
-        JsonObject array = members.get("offsets");
+    private static Map<TopicPartition, Long> acknowledged(JsonFields fields, byte[] bytes) {
+        JsonObject array = fields.get("offsets");
         if (array == null || !array.isArray()) {
             throw new IllegalArgumentException(
                     "ack requires \"offsets\":[{\"topic\":\"name\",\"partition\":0,\"offset\":42},..]");
@@ -274,38 +278,38 @@ final class CommandParser {
                                 + each.text()
                                 + " is not an object with topic, partition and offset");
             }
-            JsonFields place = JsonFields.of(new JsonObject(bytes, each.start(), each.end()));
-            boolean isWhole = place.has("topic") && place.has("partition") && place.has("offset");
-            long partition = place.number("partition", 0);
+            JsonFields entry = JsonFields.of(new JsonObject(bytes, each.start(), each.end()));
+            boolean isWhole = entry.has("topic") && entry.has("partition") && entry.has("offset");
+            long partition = entry.number("partition", 0);
             if (!isWhole || partition > Integer.MAX_VALUE) {
                 throw new IllegalArgumentException(
                         "each offset requires topic, partition and offset");
             }
             offsets.merge(
-                    new TopicPartition(place.text("topic", ""), (int) partition),
-                    place.number("offset", 0),
+                    new TopicPartition(entry.text("topic", ""), (int) partition),
+                    entry.number("offset", 0),
                     Math::max);
         }
         return offsets;
     }
 
-    private static StartPosition position(JsonFields members, String otherwise, long nowMs) {
-        JsonObject resume = members.get("resume");
+    private static StartPosition position(JsonFields fields, String otherwise, long nowMs) {
+        JsonObject resume = fields.get("resume");
         if (resume != null) {
             return StartPosition.parse("resume:" + resume.text(), nowMs);
         }
-        JsonObject from = members.get("from");
+        JsonObject from = fields.get("from");
         return from != null && from.isObject()
                 ? offsets(from.object())
-                : StartPosition.parse(members.text("from", otherwise), nowMs);
+                : StartPosition.parse(fields.text("from", otherwise), nowMs);
     }
 
     /** {@code {"offsets":{"topic":{"0":42}}}}. */
     private static StartPosition offsets(JsonObject from) {
         String example = "{\"topic\":{\"0\":42}}";
-        JsonFields members = JsonFields.of(from).only("from", Set.of("offsets"));
+        JsonFields fields = JsonFields.of(from).only("from", Set.of("offsets"));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        JsonFields topics = members.object("offsets", example);
+        JsonFields topics = fields.object("offsets", example);
         for (String topic : topics.byName().keySet()) {
             JsonFields partitions = topics.object(topic, "an object such as {\"0\":42}");
             for (String partition : partitions.byName().keySet()) {
@@ -342,8 +346,8 @@ final class CommandParser {
         return RecordFilter.parse(conditions);
     }
 
-    private static List<Integer> partitions(JsonFields members) {
-        List<String> texts = members.texts("partitions", "an array of numbers such as [0,1]");
+    private static List<Integer> partitions(JsonFields fields) {
+        List<String> texts = fields.texts("partitions", "an array of numbers such as [0,1]");
         return texts == null ? List.of() : texts.stream().map(CommandParser::partition).toList();
     }
 

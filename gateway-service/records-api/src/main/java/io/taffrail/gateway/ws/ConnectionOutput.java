@@ -1,7 +1,7 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.gateway.tomcat.DirectWrites;
 import io.taffrail.gateway.tomcat.ReleasableBuffers;
+import io.taffrail.gateway.tomcat.UnbufferedSocketWrites;
 import java.io.IOException;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
@@ -17,7 +17,7 @@ final class ConnectionOutput implements SocketOutput {
 
     @Override
     public int offer(byte[] bytes, int from, int length) throws IOException {
-        return DirectWrites.offer(connection, bytes, from, length);
+        return UnbufferedSocketWrites.offer(connection, bytes, from, length);
     }
 
     @Override
@@ -26,7 +26,7 @@ final class ConnectionOutput implements SocketOutput {
     }
 
     @Override
-    public void awaitRoom() {
+    public void awaitWritable() {
         connection.registerWriteInterest();
     }
 

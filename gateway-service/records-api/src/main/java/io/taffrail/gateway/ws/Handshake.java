@@ -66,7 +66,7 @@ final class Handshake {
      * The first offered subprotocol that this path supports. An offer may be a token, because
      * browsers cannot set headers on a WebSocket.
      */
-    static Subprotocol subprotocol(HttpCall call, List<Subprotocol> spoken) {
+    static Subprotocol subprotocol(HttpCall call, List<Subprotocol> supported) {
         String offered = call.header("Sec-WebSocket-Protocol");
         if (offered == null) {
             return Subprotocol.JSON_V1;
@@ -74,7 +74,7 @@ final class Handshake {
         boolean isOnlyToken = true;
         for (String token : offered.split(",", -1)) {
             Subprotocol known = Subprotocol.parse(token);
-            if (known != null && spoken.contains(known)) {
+            if (known != null && supported.contains(known)) {
                 return known;
             }
             isOnlyToken &= token.strip().startsWith(HttpCall.BEARER_PROTOCOL);
@@ -90,7 +90,7 @@ final class Handshake {
                         "subprotocol "
                                 + TOKEN.matcher(offered).replaceAll("(token)")
                                 + " is not supported: offer "
-                                + spoken.stream()
+                                + supported.stream()
                                         .map(Subprotocol::token)
                                         .collect(Collectors.joining(" or "))));
     }

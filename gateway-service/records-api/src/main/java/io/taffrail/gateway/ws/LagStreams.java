@@ -4,12 +4,12 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.lag.LagWatcher;
-import io.taffrail.gateway.lag.LagWatcher.Seen;
+import io.taffrail.gateway.lag.LagWatcher.Update;
 import io.taffrail.gateway.lag.WatchedGroup;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -72,17 +72,18 @@ final class LagStreams {
         Map<String, JsonBytes> sent = new HashMap<>();
         boolean isFirst = watcher.group() == null;
         try {
-            for (Seen seen = watcher.take(); seen != null; seen = watcher.take()) {
+            for (Update update = watcher.take(); update != null; update = watcher.take()) {
                 String group = watcher.group();
-                Rejected objection = group == null ? caller.end() : objection(group);
-                if (objection != null) {
+                Rejection rejection =
+                        group == null ? caller.authenticationError() : authorize(group);
+                if (rejection != null) {
                     running.remove(id, watcher);
-                    socket.send(ServerFrames.error(id, objection));
+                    socket.send(ServerFrames.error(id, rejection));
                     return;
                 }
-                switch (seen) {
-                    case Seen.Groups groups -> send(id, watcher, groups, sent);
-                    case Seen.Nothing nothing -> {
+                switch (update) {
+                    case Update.Groups groups -> send(id, watcher, groups, sent);
+                    case Update.Nothing nothing -> {
                         running.remove(id, watcher);
                         socket.send(ServerFrames.error(id, nothing.why()));
                         return;
@@ -105,15 +106,16 @@ final class LagStreams {
         }
     }
 
-    private @Nullable Rejected objection(String group) {
-        return caller.objection(Operation.DESCRIBE, ResourceKind.GROUP, group);
+    private @Nullable Rejection authorize(String group) {
+        return caller.rejection(Operation.DESCRIBE, ResourceKind.GROUP, group);
     }
 
-    private void send(String id, LagWatcher watcher, Seen.Groups seen, Map<String, JsonBytes> sent)
+    private void send(
+            String id, LagWatcher watcher, Update.Groups update, Map<String, JsonBytes> sent)
             throws IOException {
         boolean isOfAll = watcher.group() == null;
         Access access = caller.now();
-        for (WatchedGroup group : seen.groups().values()) {
+        for (WatchedGroup group : update.groups().values()) {
             if (!access.allows(Operation.DESCRIBE, ResourceKind.GROUP, group.group())) {
                 continue;
             }
@@ -125,7 +127,7 @@ final class LagStreams {
             }
         }
         for (String name : List.copyOf(sent.keySet())) {
-            if (!seen.groups().containsKey(name) && !seen.silent().contains(name)) {
+            if (!update.groups().containsKey(name) && !update.unavailable().contains(name)) {
                 sent.remove(name);
                 socket.send(LagFrame.gone(id, name));
             }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.ws;
 
 /** Passes a socket's messages to its session, and responds to control frames. */
-final class MessageDispatcher implements FrameReader.Messages {
+final class MessageDispatcher implements WebSocketFrameReader.Messages {
 
     private final Socket socket;
     private final Session session;
@@ -26,16 +26,16 @@ final class MessageDispatcher implements FrameReader.Messages {
 
     @Override
     public void ping(byte[] payload) {
-        socket.control(Frames.pong(payload));
+        socket.control(WebSocketFrames.pong(payload));
     }
 
     @Override
     public void pong(byte[] payload) {
-        socket.heardPong(payload);
+        socket.onPong(payload);
     }
 
     @Override
     public void close(int code) {
-        socket.closeBack(code);
+        socket.respondToClose(code);
     }
 }

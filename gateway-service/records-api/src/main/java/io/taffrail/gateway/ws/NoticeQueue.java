@@ -43,7 +43,7 @@ final class NoticeQueue {
         do {
             frames.clear();
             for (taken = 0; taken < count.get() && frames.size() < WRITE_BYTES; taken++) {
-                Frames.text(frames, waiting.remove());
+                WebSocketFrames.text(frames, waiting.remove());
             }
             try {
                 socket.sendFrames(frames.array(), frames.size());

@@ -4,7 +4,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.memory.Spool;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.Map;
@@ -20,13 +20,13 @@ import java.util.function.Consumer;
 public final class OpenSockets {
 
     private static final int RECONNECT_AFTER_MS = 2000;
-    private static final long FAREWELL_MS_MAX = 1_000;
+    private static final long SHUTDOWN_WAIT_MS = 1_000;
 
     private final SocketLimits limits;
     private final Spool spool;
     private final Map<CloseReason, Long> closed = new ConcurrentHashMap<>();
     private final Consumer<CloseReason> onClose = this::countClose;
-    private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong rejected = new AtomicLong();
     private final Map<Socket, Session> sockets = new ConcurrentHashMap<>();
     private volatile boolean isClosing;
     private long ticks;
@@ -37,7 +37,7 @@ public final class OpenSockets {
     }
 
     SocketContext context(Clock clock) {
-        return new SocketContext(clock, spool, limits.silenceMsMax(), onClose);
+        return new SocketContext(clock, spool, limits.inactivityMsMax(), onClose);
     }
 
     private void countClose(CloseReason reason) {
@@ -52,7 +52,7 @@ public final class OpenSockets {
     void opened(Socket socket, Session session) {
         sockets.put(socket, session);
         if (isClosing) {
-            var _ = farewell(socket);
+            var _ = closeForShutdown(socket);
         }
     }
 
@@ -73,8 +73,8 @@ public final class OpenSockets {
     }
 
     /** The number of sockets rejected because of the limit. */
-    public long refused() {
-        return refused.get();
+    public long rejected() {
+        return rejected.get();
     }
 
     /** The bytes buffered for clients that are not reading. */
@@ -84,12 +84,13 @@ public final class OpenSockets {
 
     /**
      * Sockets in their handshake are not counted yet, so the limit may be exceeded slightly.
+     *
      * @throws ProblemException if the limit is reached
      */
-    void requireRoom() {
+    void requireCapacity() {
         if (sockets.size() >= max()) {
-            refused.incrementAndGet();
-            throw new ProblemException(limits.sockets().refusal());
+            rejected.incrementAndGet();
+            throw new ProblemException(limits.sockets().rejection());
         }
     }
 
@@ -98,18 +99,18 @@ public final class OpenSockets {
         ticks++;
         long pingTicks = Math.max(1, limits.pingMs() / 1000);
         sockets.forEach((socket, session) -> {
-            Rejected objection = session.objection();
+            Rejection rejection = session.closeCause();
             if (socket.isClosed()) {
                 closed(socket);
-            } else if (objection != null) {
-                Problem problem = Problem.of(objection);
+            } else if (rejection != null) {
+                Problem problem = Problem.of(rejection);
                 end(socket, CloseCode.ofStatus(problem.status()), problem.detail());
-            } else if (socket.silentMs() > socket.silenceMsMax()) {
+            } else if (socket.inactiveMs() > socket.inactivityMsMax()) {
                 end(
                         socket,
                         CloseCode.SILENT,
                         "the client has neither sent nor read anything for "
-                                + socket.silenceMsMax()
+                                + socket.inactivityMsMax()
                                 + " ms: keep reading, and respond to pings");
             } else {
                 if (socket.tick()) {
@@ -142,28 +143,28 @@ public final class OpenSockets {
         isClosing = true;
         CompletableFuture.allOf(
                         sockets.keySet().stream()
-                                .map(this::farewell)
+                                .map(this::closeForShutdown)
                                 .toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, FAREWELL_MS_MAX, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, SHUTDOWN_WAIT_MS, TimeUnit.MILLISECONDS)
                 .join();
     }
 
-    private CompletableFuture<?> farewell(Socket socket) {
-        var told = new CompletableFuture<Void>();
+    private CompletableFuture<?> closeForShutdown(Socket socket) {
+        var notified = new CompletableFuture<Void>();
         Thread.ofVirtual()
                 .name("farewell")
                 .start(() -> {
                     try {
-                        JsonBytes farewell = ServerFrames.goingAway(RECONNECT_AFTER_MS);
-                        socket.send(farewell);
+                        JsonBytes frame = ServerFrames.goingAway(RECONNECT_AFTER_MS);
+                        socket.send(frame);
                     } catch (IOException e) {
                         // The socket has already closed.
                     }
                     socket.close(CloseCode.GOING_AWAY, "the gateway is shutting down");
                     closed(socket);
-                    socket.awaitGone();
-                    told.complete(null);
+                    socket.awaitDisconnected();
+                    notified.complete(null);
                 });
-        return told;
+        return notified;
     }
 }

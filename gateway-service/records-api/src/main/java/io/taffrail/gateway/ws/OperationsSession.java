@@ -8,7 +8,7 @@ import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.json.Utf8;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.ResumeToken;
@@ -16,7 +16,7 @@ import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.gateway.stream.SubscriptionRunner;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +41,7 @@ final class OperationsSession implements Session {
     private final SocketCaller owner;
     private final boolean isBinary;
     private final @Nullable Command first;
-    private final ConcurrentHashMap<String, Running> running = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, SocketSubscription> running = new ConcurrentHashMap<>();
     private final LagStreams lags;
     private final QueueStreams queues;
 
@@ -49,7 +49,7 @@ final class OperationsSession implements Session {
     private final NoticeQueue notices;
     private final SubscriptionNumbers numbers = new SubscriptionNumbers();
     private @Nullable SocketTransactions transactions;
-    private @Nullable Answer<ReaderStart> firstStart;
+    private @Nullable CallResult<ReaderStart> firstStart;
 
     /**
      * Counts the command in progress, and the acknowledgements that await a response. Guarded by
@@ -80,28 +80,28 @@ final class OperationsSession implements Session {
     }
 
     /** Sets the start position of the first subscription. */
-    OperationsSession startingAt(Answer<ReaderStart> start) {
+    OperationsSession startingAt(CallResult<ReaderStart> start) {
         firstStart = start;
         return this;
     }
 
     /** A subscription whose permission is revoked ends independently of the socket. */
     @Override
-    public @Nullable Rejected objection() {
-        return owner.objection();
+    public @Nullable Rejection closeCause() {
+        return owner.closeCause();
     }
 
     @Override
     public void opened() {
         if (first != null) {
-            obey(first);
+            execute(first);
             firstStart = null;
         }
     }
 
     @Override
     public void text(byte[] bytes, int begin, int to) {
-        int from = Utf8.behindMark(bytes, begin, to);
+        int from = Utf8.afterByteOrderMark(bytes, begin, to);
         if (!JsonObject.isObject(bytes, from, to)) {
             // A client of another protocol would not understand an error frame either.
             JsonFault fault = JsonFault.of(bytes, from, to);
@@ -114,7 +114,7 @@ final class OperationsSession implements Session {
         }
         countPending(1);
         try {
-            obey(CommandParser.parse(bytes, from, to, caller, services.clock().nowMs()));
+            execute(CommandParser.parse(bytes, from, to, caller, services.clock().nowMs()));
         } catch (CommandParser.Malformed e) {
             send(ServerFrames.error(e.id(), Problem.badRequest(String.valueOf(e.getMessage()))));
         } finally {
@@ -133,107 +133,110 @@ final class OperationsSession implements Session {
         }
     }
 
-    private void obey(Command command) {
+    private void execute(Command command) {
         if (queues.handle(command)) {
             return;
         }
         switch (command) {
             case Command.Subscribe subscribe -> subscribe(subscribe, command != first || isBinary);
             case Command.Work work -> {
-                if (hasRoomFor(work.id())) {
+                if (canOpen(work.id())) {
                     queues.start(work, command == first, isBinary);
                 }
             }
             case Command.Settle settle -> send(QueueStreams.unknown(settle.id()));
             case Command.Grant grant ->
-                    tell(
+                    update(
                             grant.id(),
                             subscription ->
                                     subscription.credit().add(grant.records(), grant.bytes()));
             case Command.Ack ack -> acknowledge(ack);
-            case Command.Pause pause -> tell(pause.id(), Subscription::pause);
-            case Command.Resume resume -> tell(resume.id(), Subscription::resume);
+            case Command.Pause pause -> update(pause.id(), Subscription::pause);
+            case Command.Resume resume -> update(resume.id(), Subscription::resume);
             case Command.Seek seek -> seek(seek);
             case Command.Unsubscribe unsubscribe -> unsubscribe(unsubscribe.id());
             case Command.Produce produce -> producer.produce(produce);
             case Command.Transact transact -> producer.transact(transact, transactions());
             case Command.WatchLag watch -> {
-                if (hasRoomFor(watch.id())) {
+                if (canOpen(watch.id())) {
                     lags.start(watch.id(), watch.group());
                 }
             }
-            case Command.Authenticate shown -> send(owner.show(shown));
+            case Command.Authenticate authenticate -> send(owner.authenticate(authenticate));
             case Command.Ping ping -> send(ServerFrames.done("pong", ping.id()));
         }
     }
 
-    private void subscribe(Command.Subscribe command, boolean isAnswered) {
-        if (!hasRoomFor(command.id())) {
+    private void subscribe(Command.Subscribe command, boolean sendsResponse) {
+        if (!canOpen(command.id())) {
             return;
         }
         if (isBinary && !command.options().isAsStored()) {
             send(ServerFrames.error(command.id(), Problem.badRequest(AS_STORED)));
             return;
         }
-        Rejected objection = command.options().right().objection();
-        if (objection != null) {
-            refuse(command, objection);
+        Rejection rejection = command.options().permission().rejection();
+        if (rejection != null) {
+            reject(command, rejection);
             return;
         }
-        Answer<ReaderStart> start =
+        CallResult<ReaderStart> start =
                 firstStart == null ? command.resolve(services.groups()) : firstStart;
-        start.accept(resolved -> start(command, resolved, isAnswered), why -> refuse(command, why));
+        start.accept(
+                resolved -> start(command, resolved, sendsResponse), why -> reject(command, why));
     }
 
-    private void start(Command.Subscribe command, ReaderStart start, boolean isAnswered) {
+    private void start(Command.Subscribe command, ReaderStart start, boolean sendsResponse) {
         SubscribeOptions options = isBinary ? command.options().asBatches() : command.options();
         int number = isBinary ? numbers.next(this::isUsed) : -1;
         SocketSink sink = sink(command, number, options);
         socket.beginSubscription(command.group() != null);
         switch (start) {
             case ReaderStart.Alone(Subscription subscription) -> {
-                if (isAnswered) {
+                if (sendsResponse) {
                     send(
                             ServerFrames.subscribed(
                                     command.id(), number, subscription, ends(options)));
                 }
                 SubscriptionRunner runner =
                         services.subscriptions().runner(options, subscription, sink);
-                start(command.id(), new Running(runner, options, number, sink, null));
+                start(command.id(), new SocketSubscription(runner, options, number, sink, null));
             }
             case ReaderStart.Member joining -> {
                 GroupSubscription member =
                         services.groups().open(options, joining, sink, notices(command.id(), sink));
                 transactions().joined(member.group());
                 socket.onLatePong(this::requireConfirmations);
-                if (isAnswered) {
+                if (sendsResponse) {
                     send(
                             ServerFrames.joining(
                                     command.id(), number, member.group(), member.memberId()));
                 }
-                start(command.id(), new Running(member.runner(), options, number, sink, member));
+                start(
+                        command.id(),
+                        new SocketSubscription(member.runner(), options, number, sink, member));
             }
         }
     }
 
     private void requireConfirmations() {
-        for (Running each : running.values()) {
+        for (SocketSubscription each : running.values()) {
             if (each.group() instanceof GroupSubscription member) {
                 member.requireConfirmation();
             }
         }
     }
 
-    private void refuse(Command.Subscribe command, Rejected why) {
+    private void reject(Command.Subscribe command, Rejection why) {
         try {
-            sink(command, 0, command.options()).refused(why);
+            sink(command, 0, command.options()).rejected(why);
         } catch (IOException e) {
             socket.disconnect();
         }
     }
 
     /** Subscriptions and watches share one id namespace and one limit. */
-    private boolean hasRoomFor(String id) {
+    private boolean canOpen(String id) {
         if (running.containsKey(id) || lags.has(id) || queues.has(id)) {
             socket.close(CloseCode.DUPLICATE_ID, "subscription id is in use: " + id);
             return false;
@@ -257,18 +260,18 @@ final class OperationsSession implements Session {
         var ends =
                 services.subscriptions()
                         .positions(
-                                options.right(),
+                                options.permission(),
                                 options.partitions(),
                                 new StartPosition.Latest(),
                                 options.isolation());
         return switch (ends) {
-            case Answer.Given<Map<TopicPartition, Long>> given -> given.value();
-            case Answer.Refused<Map<TopicPartition, Long>> _ -> Map.of();
+            case CallResult.Success<Map<TopicPartition, Long>> given -> given.value();
+            case CallResult.Failure<Map<TopicPartition, Long>> _ -> Map.of();
         };
     }
 
-    private GroupSubscription.Notices notices(String id, SocketSink sink) {
-        return new GroupSubscription.Notices() {
+    private GroupSubscription.AssignmentListener notices(String id, SocketSink sink) {
+        return new GroupSubscription.AssignmentListener() {
             @Override
             public void assigned(Set<TopicPartition> partitions, ResumeToken position) {
                 report("assigned", partitions);
@@ -303,7 +306,7 @@ final class OperationsSession implements Session {
     }
 
     private void acknowledge(Command.Ack ack) {
-        Running subscription = running.get(ack.id());
+        SocketSubscription subscription = running.get(ack.id());
         if (subscription == null || subscription.group() == null) {
             send(
                     subscription == null
@@ -319,12 +322,12 @@ final class OperationsSession implements Session {
         transactions()
                 .acknowledge(
                         ack.lastOffsets().keySet(), () -> member.acknowledge(ack.lastOffsets()))
-                .thenAccept(answer -> {
-                    switch (answer) {
-                        case Answer.Given<Committed> _ ->
+                .thenAccept(response -> {
+                    switch (response) {
+                        case CallResult.Success<Committed> _ ->
                                 notices.send(ServerFrames.acked(ack.id(), ack.lastOffsets()));
-                        case Answer.Refused<Committed> refused ->
-                                notices.send(ServerFrames.error(ack.id(), refused.rejected()));
+                        case CallResult.Failure<Committed> rejected ->
+                                notices.send(ServerFrames.error(ack.id(), rejected.rejected()));
                     }
                 })
                 .whenComplete((_, _) -> countPending(-1));
@@ -342,7 +345,7 @@ final class OperationsSession implements Session {
         return running.values().stream().anyMatch(entry -> entry.number() == number);
     }
 
-    private void start(String id, Running entry) {
+    private void start(String id, SocketSubscription entry) {
         running.put(id, entry);
         GroupSubscription group = entry.group();
         (group == null ? entry.runner().start() : group.start())
@@ -352,7 +355,7 @@ final class OperationsSession implements Session {
         }
     }
 
-    private void ended(String id, Running entry, boolean isGone) {
+    private void ended(String id, SocketSubscription entry, boolean isGone) {
         if (isGone) {
             socket.disconnect();
         }
@@ -378,13 +381,13 @@ final class OperationsSession implements Session {
     }
 
     @Override
-    public void hasRoom() {
-        running.values().forEach(subscription -> subscription.runner().goOn());
+    public void onWritable() {
+        running.values().forEach(subscription -> subscription.runner().onReceiverReady());
         queues.wakeAll();
     }
 
     private void seek(Command.Seek command) {
-        Running subscription = running.get(command.id());
+        SocketSubscription subscription = running.get(command.id());
         if (subscription == null) {
             send(unknown(command.id()));
             return;
@@ -394,12 +397,12 @@ final class OperationsSession implements Session {
                 .accept(_ -> {}, why -> send(ServerFrames.error(command.id(), why)));
     }
 
-    private void tell(String id, Consumer<Subscription> change) {
-        Running subscription = running.get(id);
+    private void update(String id, Consumer<Subscription> change) {
+        SocketSubscription subscription = running.get(id);
         if (subscription == null) {
             send(unknown(id));
         } else {
-            subscription.runner().tell(change);
+            subscription.runner().submit(change);
         }
     }
 
@@ -408,7 +411,7 @@ final class OperationsSession implements Session {
             send(ServerFrames.done("unsubscribed", id));
             return;
         }
-        Running subscription = running.remove(id);
+        SocketSubscription subscription = running.remove(id);
         if (subscription == null) {
             send(unknown(id));
         } else {
@@ -422,7 +425,7 @@ final class OperationsSession implements Session {
     public void closed() {
         lags.stopAll();
         queues.stopAll();
-        running.values().forEach(Running::stop);
+        running.values().forEach(SocketSubscription::stop);
         producer.stop();
     }
 

@@ -5,8 +5,8 @@ import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Encoding;
-import io.taffrail.gateway.stream.Shape;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.stream.RecordShape;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.GatewayFetch;
 import io.taffrail.protocol.wire.QueueCommand;
 import java.util.List;
@@ -64,13 +64,13 @@ final class QueueCommands {
                 limit >= 1 && limit <= QueueWorker.LIMIT_MAX,
                 "\"limit\" is %d: use 1 to %d".formatted(limit, QueueWorker.LIMIT_MAX));
         long lockMs = fields.number("lock_ms", QueueCommand.BY_SETTING);
-        Rejected objection = new GatewayFetch(lockMs).objection();
-        if (objection != null) {
-            throw new IllegalArgumentException(objection.message());
+        Rejection rejection = new GatewayFetch(lockMs).rejection();
+        if (rejection != null) {
+            throw new IllegalArgumentException(rejection.message());
         }
         Encoding encoding = CommandParser.encoding(fields);
         require(
-                encoding.shape() == Shape.RECORD,
+                encoding.shape() == RecordShape.RECORD,
                 "a queue does not deliver CloudEvents: omit \"format\"");
         return new Command.Work(
                 id,

@@ -2,7 +2,7 @@ package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.QueueSession;
 import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.gateway.queue.QueueServices;
@@ -10,8 +10,8 @@ import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.Holding;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueResult;
@@ -63,34 +63,34 @@ final class QueueStream {
     }
 
     /** Delivers records until it is stopped, or returns the error that ended it. */
-    @Nullable Rejected run() throws IOException, InterruptedException {
+    @Nullable Rejection run() throws IOException, InterruptedException {
         if (wanted() == 0) {
             // Find or create the queue now, so that later credit does not recreate a deleted queue.
             var _ = worker.receive(0, command.options(), this::offer);
         }
-        Rejected error = null;
+        Rejection error = null;
         while (error == null && !worker.isStopped()) {
             int wanted = wanted();
             long throttleMs = caller.waitMs(QuotaKey.CONSUMER_BYTE_RATE);
             error =
-                    wanted > 0 && throttleMs <= 0 && socket.hasRoom()
+                    wanted > 0 && throttleMs <= 0 && socket.isWritable()
                             ? deliver(wanted)
                             : idle(throttleMs);
         }
         return error;
     }
 
-    private @Nullable Rejected deliver(int wanted) throws IOException, InterruptedException {
-        Answer<List<String>> result = worker.receive(wanted, command.options(), this::offer);
+    private @Nullable Rejection deliver(int wanted) throws IOException, InterruptedException {
+        CallResult<List<String>> result = worker.receive(wanted, command.options(), this::offer);
         boolean isWorthRepeating = QueueWorker.isWorthRepeating(result);
-        if (!isWorthRepeating && result instanceof Answer.Refused<?>(Rejected why)) {
+        if (!isWorthRepeating && result instanceof CallResult.Failure<?>(Rejection why)) {
             return why;
         }
         Holding holding = session.holding();
         if (holding.room(command.options().limit()) == 0) {
             boolean isHanging = holding.isSilent() && holding.records() == 0 && wanted() > 0;
             // A command ends the wait, and shows that the client is active.
-            return !worker.pause(CHECK_MS) && isHanging ? silence() : null;
+            return !worker.pause(CHECK_MS) && isHanging ? inactivityError() : null;
         }
         if (isWorthRepeating) {
             worker.awaitRetry(result, Long.MAX_VALUE, socket::isClosed);
@@ -98,11 +98,11 @@ final class QueueStream {
         return null;
     }
 
-    private @Nullable Rejected idle(long throttleMs) throws InterruptedException {
+    private @Nullable Rejection idle(long throttleMs) throws InterruptedException {
         if (!worker.pause(throttleMs > 0 ? Math.min(throttleMs, CHECK_MS) : CHECK_MS)) {
             session.refresh();
         }
-        return worker.queue() instanceof Answer.Refused<?>(Rejected why) ? why : null;
+        return worker.queue() instanceof CallResult.Failure<?>(Rejection why) ? why : null;
     }
 
     private synchronized int wanted() {
@@ -111,8 +111,8 @@ final class QueueStream {
                 : credit.recordsAllowed(command.options().limit());
     }
 
-    private Rejected silence() {
-        return new Rejected(
+    private Rejection inactivityError() {
+        return new Rejection(
                 ErrorCode.INVALID_RECORD_STATE,
                 "no record of this subscription was settled within its lock of %d ms: subscribe again, and settle or renew each record, or use a longer lock"
                         .formatted(grantedLockMs));
@@ -121,7 +121,7 @@ final class QueueStream {
     private synchronized boolean offer(JsonBytes records, List<Job> jobs, long lockMs)
             throws IOException {
         var frame =
-                new Frames.Parts(
+                new WebSocketFrames.Parts(
                         false,
                         ServerFrames.begin("records", command.id()).ascii(",\"records\":["),
                         records.array(),
@@ -142,7 +142,7 @@ final class QueueStream {
     /** Returns one result for each receipt. */
     CompletableFuture<List<QueueResult>> settle(Settlement requested) {
         boolean isRenewal = requested.kind() == Settlement.Kind.RENEW;
-        Settlement asked =
+        Settlement effective =
                 isRenewal && requested.millis() == QueueCommand.BY_SETTING
                         ? new Settlement(
                                 requested.kind(),
@@ -151,14 +151,14 @@ final class QueueStream {
                                 null)
                         : requested;
         session.onCommand();
-        return worker.settle(asked)
-                .thenApply(answer -> {
+        return worker.settle(effective)
+                .thenApply(response -> {
                     List<QueueResult> results =
-                            answer.fold(
+                            response.fold(
                                     each -> each,
                                     why ->
                                             Collections.nCopies(
-                                                    asked.receipts().size(),
+                                                    effective.receipts().size(),
                                                     QueueResult.failed(why)));
                     wake();
                     return results;
@@ -192,7 +192,7 @@ final class QueueStream {
      */
     void releaseUnsettled() {
         if (!socket.isWritten(lastPosition)) {
-            worker.giveBack(lastJobs.stream().map(Job::receipt).toList(), 0);
+            worker.returnUndelivered(lastJobs.stream().map(Job::receipt).toList(), 0);
         }
         session.close(services.streams().isEnding() ? Step.RETURN : Step.RELEASE).join();
     }

@@ -3,11 +3,11 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,8 +56,8 @@ final class QueueStreams {
         }
         switch (QueueWorker.open(
                 services, caller, command.topic(), command.group(), command.options().limit())) {
-            case Answer.Refused<?>(Rejected why) -> fail(id, why, isOnlyPurpose);
-            case Answer.Given<QueueWorker>(QueueWorker worker) ->
+            case CallResult.Failure<?>(Rejection why) -> fail(id, why, isOnlyPurpose);
+            case CallResult.Success<QueueWorker>(QueueWorker worker) ->
                     start(command, worker, isOnlyPurpose);
         }
     }
@@ -81,7 +81,7 @@ final class QueueStreams {
     private void run(
             String id, QueueStream stream, boolean isOnlyPurpose, CompletableFuture<Void> ended) {
         try {
-            Rejected error = stream.run();
+            Rejection error = stream.run();
             if (error != null && running.remove(id, stream)) {
                 fail(id, error, isOnlyPurpose);
             }
@@ -105,7 +105,7 @@ final class QueueStreams {
             return false;
         }
         switch (command) {
-            case Command.Settle settle -> settle(id, stream, settle.asked());
+            case Command.Settle settle -> settle(id, stream, settle.settlement());
             case Command.Grant grant -> stream.grant(grant.records(), grant.bytes());
             case Command.Pause _ -> stream.setPaused(true);
             case Command.Resume _ -> stream.setPaused(false);
@@ -126,14 +126,16 @@ final class QueueStreams {
         return true;
     }
 
-    private void settle(String id, QueueStream stream, Settlement asked) {
+    private void settle(String id, QueueStream stream, Settlement settlement) {
         settlements.acquireUninterruptibly();
         var _ =
-                stream.settle(asked)
+                stream.settle(settlement)
                         .whenComplete((_, _) -> settlements.release())
                         .thenAccept(results -> {
-                            JsonBytes frame = ServerFrames.begin(asked.kind().responseType(), id);
-                            notices.send(asked.appendResults(frame.ascii(","), results).ascii("}"));
+                            JsonBytes frame =
+                                    ServerFrames.begin(settlement.kind().responseType(), id);
+                            notices.send(
+                                    settlement.appendResults(frame.ascii(","), results).ascii("}"));
                         });
     }
 
@@ -158,7 +160,7 @@ final class QueueStreams {
         return ServerFrames.error(id, Problem.badRequest(detail));
     }
 
-    private void fail(String id, Rejected why, boolean isOnlyPurpose) {
+    private void fail(String id, Rejection why, boolean isOnlyPurpose) {
         Problem problem = Problem.of(why);
         send(ServerFrames.error(id, problem));
         if (isOnlyPurpose) {

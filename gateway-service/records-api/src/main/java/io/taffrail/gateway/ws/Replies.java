@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
  */
 final class Replies {
 
-    private static final int DUE_MAX = 1024;
+    private static final int PENDING_MAX = 1024;
 
     private final Socket socket;
-    private final ArrayBlockingQueue<Reply> due = new ArrayBlockingQueue<>(DUE_MAX);
+    private final ArrayBlockingQueue<Reply> pending = new ArrayBlockingQueue<>(PENDING_MAX);
     private final Thread writer;
 
     private sealed interface Reply {}
@@ -57,7 +57,7 @@ final class Replies {
 
     private void add(Reply reply) {
         try {
-            due.put(reply);
+            pending.put(reply);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -70,11 +70,11 @@ final class Replies {
     private void run() {
         try {
             while (true) {
-                send(due.take());
+                send(pending.take());
             }
         } catch (IOException | InterruptedException e) {
             // The socket has closed. The records that it sent are still written.
-            due.clear();
+            pending.clear();
         }
     }
 

@@ -7,10 +7,10 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.gateway.transaction.TransactionResults;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -91,13 +91,13 @@ final class ServerFrames {
 
     static JsonBytes skipped(String id, TopicPartition partition, long count) {
         JsonBytes out = begin("skipped", id);
-        place(out, partition);
+        appendPartition(out, partition);
         return out.ascii(",\"count\":").number(count).raw((byte) '}');
     }
 
     static JsonBytes reset(String id, String reason, TopicPartition partition, long from, long to) {
         JsonBytes out = begin("reset", id).ascii(",\"reason\":").string(reason);
-        place(out, partition);
+        appendPartition(out, partition);
         return out.ascii(",\"from\":").number(from).ascii(",\"to\":").number(to).raw((byte) '}');
     }
 
@@ -105,7 +105,7 @@ final class ServerFrames {
         return begin(type, id).raw((byte) '}');
     }
 
-    static JsonBytes error(String id, Rejected rejected) {
+    static JsonBytes error(String id, Rejection rejected) {
         return error(id, Problem.of(rejected));
     }
 
@@ -127,10 +127,10 @@ final class ServerFrames {
             if (i > 0) {
                 out.raw((byte) ',');
             }
-            Rejected refusal = deliveries.refusal(i);
-            if (refusal != null) {
+            Rejection rejection = deliveries.rejection(i);
+            if (rejection != null) {
                 out.ascii("{\"error\":");
-                Problem.of(refusal).appendError(out);
+                Problem.of(rejection).appendError(out);
                 out.raw((byte) '}');
             } else {
                 out.ascii("{\"partition\":").number(deliveries.partition(i));
@@ -145,9 +145,9 @@ final class ServerFrames {
         return out.ascii("]}");
     }
 
-    static JsonBytes committed(String id, List<TopicRecord> records, Places places) {
+    static JsonBytes committed(String id, List<TopicRecord> records, RecordPositions positions) {
         JsonBytes out = begin("committed", id).raw((byte) ',');
-        TransactionResults.append(out, records, places);
+        TransactionResults.append(out, records, positions);
         return out.raw((byte) '}');
     }
 
@@ -166,7 +166,7 @@ final class ServerFrames {
         return out;
     }
 
-    private static void place(JsonBytes out, TopicPartition partition) {
+    private static void appendPartition(JsonBytes out, TopicPartition partition) {
         out.ascii(",\"topic\":").string(partition.topic());
         out.ascii(",\"partition\":").number(partition.partition());
     }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the messages of a socket, one at a time, on the socket's input thread. */
@@ -15,12 +15,12 @@ public interface Session {
      * Why the socket must be closed, such as a revoked permission, or null. Called once a second,
      * by a thread that must not block.
      */
-    default @Nullable Rejected objection() {
+    default @Nullable Rejection closeCause() {
         return null;
     }
 
     /** The client is reading again after records were held back. Called on any thread. */
-    default void hasRoom() {}
+    default void onWritable() {}
 
     /** The socket has closed; the session must end its subscriptions. */
     void closed();

@@ -17,7 +17,7 @@ final class SkippedFrames {
     /**
      * @return whether the bytes contain the client's close frame
      */
-    boolean endWith(byte[] bytes, int from, int to) {
+    boolean skipToClose(byte[] bytes, int from, int to) {
         int at = from;
         while (at < to) {
             if (payloadLeft > 0) {

@@ -28,20 +28,20 @@ public final class Socket {
     static final int UNSENT_BYTES_MAX = 1024 * 1024;
 
     /** The time that a client without a backlog has to respond to a close frame. */
-    private static final long ANSWER_MS_MAX = 2_000;
+    private static final long CLOSE_TIMEOUT_MS = 2_000;
 
     private static final long DRAIN_MS = 1_000;
 
     private final SocketOutput output;
     private final SocketContext context;
     private final SocketWriter writer;
-    private final CountDownLatch gone = new CountDownLatch(1);
-    private volatile Runnable onRoom = () -> {};
+    private final CountDownLatch disconnected = new CountDownLatch(1);
+    private volatile Runnable onWritable = () -> {};
     private volatile long lastAliveNs;
     private volatile boolean isClosed;
 
     // Guarded by this.
-    private boolean isRoomAwaited;
+    private boolean isWritableAwaited;
     private boolean isInputPaused;
     private boolean isClosedByClient;
     private boolean isRunningTasks;
@@ -54,7 +54,7 @@ public final class Socket {
                 new SocketContext(
                         clock,
                         new Spool(IndexSpace.onHeap(Long.MAX_VALUE)),
-                        ANSWER_MS_MAX,
+                        CLOSE_TIMEOUT_MS,
                         _ -> {}));
     }
 
@@ -67,8 +67,8 @@ public final class Socket {
     }
 
     /** Sets the callback that runs when records can be offered again. */
-    void onRoom(Runnable told) {
-        onRoom = told;
+    void onWritable(Runnable callback) {
+        onWritable = callback;
     }
 
     /** See {@link ReadWindow#onLatePong}. */
@@ -79,7 +79,7 @@ public final class Socket {
     /** Sends one text frame. A caller that is not responding to input must also {@link #flush}. */
     void send(JsonBytes json) throws IOException {
         JsonBytes frame =
-                Frames.text(new JsonBytes(TextFrame.HEADER_BYTES_MAX + json.size()), json);
+                WebSocketFrames.text(new JsonBytes(TextFrame.HEADER_BYTES_MAX + json.size()), json);
         sendFrames(frame.array(), frame.size());
     }
 
@@ -97,26 +97,28 @@ public final class Socket {
             throws IOException {
         var _ =
                 write(() -> {
-                    new Frames.Parts(false, head, middle, from, length, tail).writeTo(writer);
+                    new WebSocketFrames.Parts(false, head, middle, from, length, tail)
+                            .writeTo(writer);
                     return length;
                 });
     }
 
     /** Whether records can be offered now. If not, the session is notified when they can. */
-    synchronized boolean hasRoom() {
-        isRoomAwaited |= writer.isFull();
+    synchronized boolean isWritable() {
+        isWritableAwaited |= writer.isFull();
         return !writer.isFull();
     }
 
     /**
      * The variant for a subscription, which also waits until the client has confirmed enough
      * records.
+     *
      * @param ownRecords {@link #sentRecords} after the subscription's last record
      */
-    synchronized boolean hasRoom(long ownRecords) {
-        boolean hasRoom = !writer.isFull() && window.hasRoom(ownRecords);
-        isRoomAwaited |= !hasRoom;
-        return hasRoom;
+    synchronized boolean isWritable(long ownRecords) {
+        boolean isWritable = !writer.isFull() && window.hasRoom(ownRecords);
+        isWritableAwaited |= !isWritable;
+        return isWritable;
     }
 
     synchronized long sentRecords() {
@@ -139,11 +141,12 @@ public final class Socket {
 
     /**
      * Sends records that are one frame each, until a ping is due or the connection accepts no more.
+     *
      * @return the index of the first record that was not accepted
      */
     int offer(EncodedRecords frames, int from, int to) throws IOException {
         return write(() -> {
-            if (!hasRoom()) {
+            if (!isWritable()) {
                 return from;
             }
             int last = from + Math.min(to - from, window.recordsBeforePing());
@@ -154,29 +157,30 @@ public final class Socket {
                                     frames.start(from),
                                     frames.start(last),
                                     at -> frames.start(frames.recordFrom(at))));
-            tookRecords(end - from, frames.length(from, end));
+            onRecordsAccepted(end - from, frames.length(from, end));
             return end;
         });
     }
 
     /**
      * Sends one frame of records, or returns false if the socket is not writable.
+     *
      * @param records the number of records that count towards the {@link ReadWindow}
      */
-    boolean offer(Frames.Parts frame, int records) throws IOException {
+    boolean offer(WebSocketFrames.Parts frame, int records) throws IOException {
         int taken =
                 write(() -> {
-                    if (!hasRoom()) {
+                    if (!isWritable()) {
                         return 0;
                     }
                     frame.writeTo(writer);
-                    tookRecords(records, frame.length());
+                    onRecordsAccepted(records, frame.length());
                     return 1;
                 });
         return taken > 0;
     }
 
-    private void tookRecords(int records, int bytes) throws IOException {
+    private void onRecordsAccepted(int records, int bytes) throws IOException {
         if (bytes > 0) {
             writer.endRecords();
         }
@@ -184,11 +188,13 @@ public final class Socket {
         if (window.isPingDue()) {
             var _ = writePing();
         }
-        isRoomAwaited |= writer.isFull();
+        isWritableAwaited |= writer.isFull();
     }
 
     private int writePing() throws IOException {
-        byte[] frame = Frames.ping(window.ping(writer.acceptedBytes() + Frames.PING_FRAME_BYTES));
+        byte[] frame =
+                WebSocketFrames.ping(
+                        window.ping(writer.acceptedBytes() + WebSocketFrames.PING_FRAME_BYTES));
         writer.write(frame, 0, frame.length);
         return frame.length;
     }
@@ -255,15 +261,15 @@ public final class Socket {
 
     /** Writes as many of the unsent bytes as the connection accepts. */
     public void drain() {
-        boolean hasRoom;
+        boolean isWritable;
         boolean isOver;
         try {
             synchronized (this) {
                 if (writer.drain()) {
-                    alive();
+                    markAlive();
                 }
-                hasRoom = isRoomAwaited && !writer.isFull();
-                isRoomAwaited &= !hasRoom;
+                isWritable = isWritableAwaited && !writer.isFull();
+                isWritableAwaited &= !isWritable;
                 isOver = isClosedByClient && !writer.isFull();
                 notifyAll();
             }
@@ -275,8 +281,8 @@ public final class Socket {
         resumeInput();
         if (isOver) {
             abort();
-        } else if (hasRoom) {
-            onRoom.run();
+        } else if (isWritable) {
+            onWritable.run();
         }
     }
 
@@ -331,7 +337,7 @@ public final class Socket {
     /**
      * Responds to a client's close frame, and closes the connection when the response is written.
      */
-    void closeBack(int code) {
+    void respondToClose(int code) {
         synchronized (this) {
             isClosedByClient = true;
             // A library that fails the connection discards what it has not read.
@@ -349,14 +355,14 @@ public final class Socket {
      * @return false if the socket was already closed
      */
     private boolean sendClose(int code, String reason) {
-        byte[] frame = Frames.close(code, reason);
+        byte[] frame = WebSocketFrames.close(code, reason);
         try {
             synchronized (this) {
                 if (isClosed) {
                     return false;
                 }
                 isClosed = true;
-                alive();
+                markAlive();
                 notifyAll();
                 writer.write(frame, 0, frame.length);
             }
@@ -369,9 +375,9 @@ public final class Socket {
     }
 
     private void linger() {
-        while (!awaitGone(DRAIN_MS)) {
+        while (!awaitDisconnected(DRAIN_MS)) {
             drain();
-            if (silentMs() >= (hasBacklog() ? silenceMsMax() : ANSWER_MS_MAX)) {
+            if (inactiveMs() >= (hasBacklog() ? inactivityMsMax() : CLOSE_TIMEOUT_MS)) {
                 abort();
             }
         }
@@ -382,13 +388,13 @@ public final class Socket {
     }
 
     /** Waits until the connection has closed, up to the time that a client has to respond. */
-    void awaitGone() {
-        var _ = awaitGone(ANSWER_MS_MAX);
+    void awaitDisconnected() {
+        var _ = awaitDisconnected(CLOSE_TIMEOUT_MS);
     }
 
-    private boolean awaitGone(long ms) {
+    private boolean awaitDisconnected(long ms) {
         try {
-            return gone.await(ms, TimeUnit.MILLISECONDS);
+            return disconnected.await(ms, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             abort();
@@ -423,7 +429,7 @@ public final class Socket {
         boolean wasOpen = !isClosed;
         isClosed = true;
         writer.discard();
-        gone.countDown();
+        disconnected.countDown();
         notifyAll();
         return wasOpen;
     }
@@ -434,13 +440,14 @@ public final class Socket {
     }
 
     /** Whether the underlying connection has also closed. */
-    boolean isGone() {
-        return gone.getCount() == 0;
+    boolean isDisconnected() {
+        return disconnected.getCount() == 0;
     }
 
     /**
      * Called once a second. The operating system reports a socket as writable only when a third of
      * its buffer is free, which takes a long time with a slow reader.
+     *
      * @return whether {@link #drain} should be called
      */
     synchronized boolean tick() {
@@ -466,35 +473,35 @@ public final class Socket {
     }
 
     /** Records input from the client. Input does not extend the close timeout. */
-    void heard() {
+    void onInput() {
         if (!isClosed) {
-            alive();
+            markAlive();
         }
     }
 
-    void heardPong(byte[] payload) {
+    void onPong(byte[] payload) {
         ReadWindow.Ping ping = ReadWindow.Ping.parse(payload);
         synchronized (this) {
             if (ping == null || !window.pong(ping)) {
                 return;
             }
-            alive();
+            markAlive();
         }
         pingIfDue();
         drain();
     }
 
-    /** The limit of {@link #silentMs}, which is higher while the client has a backlog. */
-    synchronized long silenceMsMax() {
-        return window.inactivityMsMax(context.silenceMsMax());
+    /** The limit of {@link #inactiveMs}, which is higher while the client has a backlog. */
+    synchronized long inactivityMsMax() {
+        return window.inactivityMsMax(context.inactivityMsMax());
     }
 
-    private void alive() {
+    private void markAlive() {
         lastAliveNs = context.clock().nanoTime();
     }
 
     /** How long the client has neither sent nor read anything. */
-    long silentMs() {
+    long inactiveMs() {
         return (context.clock().nanoTime() - lastAliveNs) / 1_000_000;
     }
 }

@@ -3,8 +3,8 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class SocketCaller {
 
     /** How long a socket may stay open before it authenticates. */
-    private static final long SIGN_IN_MS_MAX = 5_000;
+    private static final long AUTHENTICATION_TIMEOUT_MS = 5_000;
 
     private final CallerAccess caller;
     private final SocketServices services;
@@ -29,23 +29,24 @@ final class SocketCaller {
     }
 
     /** Why the socket must be closed, or null. */
-    @Nullable Rejected objection() {
-        boolean mayStillSay =
-                caller.isMissing() && services.clock().nowMs() - openedMs < SIGN_IN_MS_MAX;
-        return mayStillSay ? null : caller.end();
+    @Nullable Rejection closeCause() {
+        boolean mayStillAuthenticate =
+                caller.isMissing()
+                        && services.clock().nowMs() - openedMs < AUTHENTICATION_TIMEOUT_MS;
+        return mayStillAuthenticate ? null : caller.authenticationError();
     }
 
     /** Authenticates the client's token, and returns the response frame. */
-    JsonBytes show(Command.Authenticate command) {
-        return switch (services.signIn().of(command.token(), caller.caller().host())) {
-            case Answer.Refused<CallerAccess> refused ->
-                    ServerFrames.error(command.id(), Problem.of(refused.rejected()));
-            case Answer.Given<CallerAccess> given -> renew(command, given.value());
+    JsonBytes authenticate(Command.Authenticate command) {
+        return switch (services.authenticator().of(command.token(), caller.caller().host())) {
+            case CallResult.Failure<CallerAccess> rejected ->
+                    ServerFrames.error(command.id(), Problem.of(rejected.rejected()));
+            case CallResult.Success<CallerAccess> given -> renew(command, given.value());
         };
     }
 
-    private JsonBytes renew(Command.Authenticate command, CallerAccess shown) {
-        return caller.renew(shown)
+    private JsonBytes renew(Command.Authenticate command, CallerAccess authenticated) {
+        return caller.renew(authenticated)
                 ? ServerFrames.done("authenticated", command.id())
                 : ServerFrames.error(
                         command.id(),

@@ -6,8 +6,10 @@ import java.util.function.Consumer;
 
 /**
  * The state that a gateway's sockets share.
+ *
  * @param spool stores output that clients have not read yet
- * @param silenceMsMax how long a client may go without sending or reading
+ * @param inactivityMsMax how long a client may go without sending or reading
  * @param onClose counts the sockets that the gateway closes
  */
-record SocketContext(Clock clock, Spool spool, long silenceMsMax, Consumer<CloseReason> onClose) {}
+record SocketContext(
+        Clock clock, Spool spool, long inactivityMsMax, Consumer<CloseReason> onClose) {}

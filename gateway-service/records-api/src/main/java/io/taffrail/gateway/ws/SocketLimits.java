@@ -1,18 +1,19 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.gateway.rest.connection.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionLimit;
 
 /**
  * The limits of WebSockets.
+ *
  * @param sockets the limit on open sockets, beyond which connections are rejected
  * @param messageBytesMax the maximum size of a client message
  * @param subscriptionsMax the maximum number of subscriptions per socket
  * @param pingMs how often an idle socket is pinged
- * @param silenceMsMax how long a socket may go without sending or reading before it is closed
+ * @param inactivityMsMax how long a socket may go without sending or reading before it is closed
  */
 public record SocketLimits(
-        ConnectionBound sockets,
+        ConnectionLimit sockets,
         int messageBytesMax,
         int subscriptionsMax,
         long pingMs,
-        long silenceMsMax) {}
+        long inactivityMsMax) {}

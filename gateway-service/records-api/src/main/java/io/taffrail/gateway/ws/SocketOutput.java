@@ -16,7 +16,7 @@ public interface SocketOutput {
     }
 
     /** Arranges for {@link Socket#drain} to be called when the connection is writable again. */
-    default void awaitRoom() {}
+    default void awaitWritable() {}
 
     /** Resumes reading input after {@link Socket#mayRead} returned false. */
     default void resumeInput() {}

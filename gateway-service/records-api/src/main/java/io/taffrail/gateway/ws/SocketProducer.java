@@ -1,12 +1,12 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.rest.write.ExpandedRecords;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -28,14 +28,14 @@ final class SocketProducer {
 
     void produce(Command.Produce command) {
         switch (services.pipeline().topics().findOrCreate(command.topic(), caller)) {
-            case Answer.Refused<TopicImage> refused -> {
+            case CallResult.Failure<TopicImage> rejected -> {
                 try {
-                    socket.send(ServerFrames.error(command.id(), refused.rejected()));
+                    socket.send(ServerFrames.error(command.id(), rejected.rejected()));
                 } catch (IOException e) {
                     socket.disconnect();
                 }
             }
-            case Answer.Given<TopicImage> given -> {
+            case CallResult.Success<TopicImage> given -> {
                 var deliveries =
                         services.pipeline()
                                 .send(caller, given.value(), command.records(), command.acks());
@@ -45,38 +45,40 @@ final class SocketProducer {
     }
 
     void transact(Command.Transact command, SocketTransactions members) {
-        Rejected overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        Rejection overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
         ExpandedRecords expanded = services.pipeline().expandedRecords();
-        Answer<AtomicWrite> admitted =
+        CallResult<AtomicWrite> admitted =
                 overQuota == null
-                        ? services.admission().admit(caller, command.asked(), expanded)
-                        : Answer.refused(overQuota);
+                        ? services.validator().admit(caller, command.write(), expanded)
+                        : CallResult.failure(overQuota);
         switch (admitted) {
-            case Answer.Refused<AtomicWrite>(Rejected why) -> {
+            case CallResult.Failure<AtomicWrite>(Rejection why) -> {
                 expanded.close();
                 replies()
                         .add(
                                 members.write(
-                                                command.asked(),
+                                                command.write(),
                                                 _ ->
                                                         CompletableFuture.completedFuture(
-                                                                Answer.refused(why)))
+                                                                CallResult.failure(why)))
                                         .thenApply(_ -> ServerFrames.error(command.id(), why)));
             }
-            case Answer.Given<AtomicWrite>(AtomicWrite write) -> {
-                caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+            case CallResult.Success<AtomicWrite>(AtomicWrite write) -> {
+                caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
                 replies()
                         .add(
                                 members.write(write, services.transactions()::write)
                                         .whenComplete((_, _) -> expanded.close())
-                                        .thenApply(answer ->
-                                                switch (answer) {
-                                                    case Answer.Given<Places>(Places places) ->
+                                        .thenApply(response ->
+                                                switch (response) {
+                                                    case CallResult.Success<RecordPositions>(
+                                                                    RecordPositions positions) ->
                                                             ServerFrames.committed(
                                                                     command.id(),
                                                                     write.records(),
-                                                                    places);
-                                                    case Answer.Refused<Places>(Rejected why) ->
+                                                                    positions);
+                                                    case CallResult.Failure<RecordPositions>(
+                                                                    Rejection why) ->
                                                             ServerFrames.error(command.id(), why);
                                                 }));
             }

@@ -10,7 +10,7 @@ import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.OnSlow;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ final class SocketSink implements RecordSink {
 
     private final Socket socket;
     private final String id;
-    private final boolean isWhatSocketIsFor;
+    private final boolean isOnlyPurpose;
     private final int number;
     private final Framing framing;
     private final OnSlow onSlow;
@@ -37,21 +37,21 @@ final class SocketSink implements RecordSink {
     private boolean isMuted;
 
     /**
-     * @param isWhatSocketIsFor whether the socket was opened only for this subscription, and closes
-     * when it is rejected, so that the client does not wait forever
+     * @param isOnlyPurpose whether the socket was opened only for this subscription, and closes
+     *     when it is rejected, so that the client does not wait forever
      * @param number the subscription's number in binary frames
      * @param dropped counts the records that a slow reader skipped
      */
     SocketSink(
             Socket socket,
             String id,
-            boolean isWhatSocketIsFor,
+            boolean isOnlyPurpose,
             int number,
             Framing framing,
             OnSlow onSlow,
             Counter dropped) {
         this.onSlow = onSlow;
-        this.isWhatSocketIsFor = isWhatSocketIsFor;
+        this.isOnlyPurpose = isOnlyPurpose;
         this.number = number;
         this.socket = socket;
         this.id = id;
@@ -73,7 +73,7 @@ final class SocketSink implements RecordSink {
     @Override
     public boolean hasRoom() {
         // Waiting for a pong must not make a fast client count as slow.
-        return onSlow == OnSlow.BLOCK ? socket.hasRoom(ownRecords) : socket.hasRoom();
+        return onSlow == OnSlow.BLOCK ? socket.isWritable(ownRecords) : socket.isWritable();
     }
 
     @Override
@@ -91,7 +91,7 @@ final class SocketSink implements RecordSink {
                     case BATCHES -> {
                         JsonBytes head = binaryHead(chunk.partition());
                         var frame =
-                                new Frames.Parts(
+                                new WebSocketFrames.Parts(
                                         true, head, records.bytes(), start, length, NO_TAIL);
                         yield socket.offer(frame, to - from) ? to : from;
                     }
@@ -117,12 +117,13 @@ final class SocketSink implements RecordSink {
         return framing == Framing.FRAME ? Integer.MAX_VALUE : socket.recordsPerFrame();
     }
 
-    private Frames.Parts elements(byte[] bytes, int start, int length, Subscription resume) {
+    private WebSocketFrames.Parts elements(
+            byte[] bytes, int start, int length, Subscription resume) {
         JsonBytes head = ServerFrames.begin("records", id).ascii(",\"records\":[");
         JsonBytes tail =
                 new JsonBytes(64).ascii("],\"resume\":").string(resume.resumeToken().toString());
         tail.raw((byte) '}');
-        return new Frames.Parts(false, head, bytes, start, length, tail);
+        return new WebSocketFrames.Parts(false, head, bytes, start, length, tail);
     }
 
     /** The header that precedes the batches; see docs/formats/websocket-binary.md. */
@@ -179,10 +180,10 @@ final class SocketSink implements RecordSink {
     }
 
     @Override
-    public void refused(Rejected rejected) throws IOException {
+    public void rejected(Rejection rejected) throws IOException {
         var problem = Problem.of(rejected);
         send(ServerFrames.error(id, problem));
-        if (isWhatSocketIsFor) {
+        if (isOnlyPurpose) {
             int code = CloseCode.ofStatus(problem.status());
             socket.close(
                     code, code == CloseCode.UNAUTHENTICATED ? problem.detail() : problem.title());
@@ -210,7 +211,7 @@ final class SocketSink implements RecordSink {
     }
 
     @Override
-    public boolean hasSignsOfLife() {
+    public boolean sendsHeartbeats() {
         return false;
     }
 }

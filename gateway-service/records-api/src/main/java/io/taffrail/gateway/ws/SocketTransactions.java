@@ -1,10 +1,10 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.consume.GroupSubscription;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,7 +26,7 @@ final class SocketTransactions {
     private static final int GROUPS_MAX = 1_000;
     private static final int WAITING_ACKS_MAX = 4_096;
 
-    private final Collection<Running> running;
+    private final Collection<SocketSubscription> running;
     private final Semaphore waitingAcks = new Semaphore(WAITING_ACKS_MAX);
 
     /**
@@ -46,7 +46,7 @@ final class SocketTransactions {
     /**
      * @param running a view of the socket's subscriptions
      */
-    SocketTransactions(Collection<Running> running) {
+    SocketTransactions(Collection<SocketSubscription> running) {
         this.running = running;
     }
 
@@ -60,8 +60,9 @@ final class SocketTransactions {
      * A transaction that was queued behind a failed one fails too, because it would commit offsets
      * past the failed transaction's records.
      */
-    CompletableFuture<Answer<Places>> write(
-            AtomicWrite write, Function<AtomicWrite, CompletableFuture<Answer<Places>>> pool) {
+    CompletableFuture<CallResult<RecordPositions>> write(
+            AtomicWrite write,
+            Function<AtomicWrite, CompletableFuture<CallResult<RecordPositions>>> pool) {
         Set<TopicPartition> read = new HashSet<>();
         write.nextOffsets().values().forEach(offsets -> read.addAll(offsets.keySet()));
         var fenced = fenced(write, pool);
@@ -69,15 +70,15 @@ final class SocketTransactions {
     }
 
     /** Blocks the socket's input while too many acknowledgements wait for their commits. */
-    <T> CompletableFuture<Answer<T>> acknowledge(
-            Set<TopicPartition> partitions, Supplier<CompletableFuture<Answer<T>>> commit) {
+    <T> CompletableFuture<CallResult<T>> acknowledge(
+            Set<TopicPartition> partitions, Supplier<CompletableFuture<CallResult<T>>> commit) {
         waitingAcks.acquireUninterruptibly();
         return afterTransactions(partitions, commit).whenComplete((_, _) -> waitingAcks.release());
     }
 
     /** An acknowledgement must not commit the records of transactions that have not ended. */
-    private <T> CompletableFuture<Answer<T>> afterTransactions(
-            Set<TopicPartition> partitions, Supplier<CompletableFuture<Answer<T>>> commit) {
+    private <T> CompletableFuture<CallResult<T>> afterTransactions(
+            Set<TopicPartition> partitions, Supplier<CompletableFuture<CallResult<T>>> commit) {
         if (last.isDone()) {
             return commit.get();
         }
@@ -91,8 +92,9 @@ final class SocketTransactions {
         return started.thenCompose(result -> result);
     }
 
-    private CompletableFuture<Answer<Places>> inOrder(
-            Set<TopicPartition> read, Supplier<CompletableFuture<Answer<Places>>> transaction) {
+    private CompletableFuture<CallResult<RecordPositions>> inOrder(
+            Set<TopicPartition> read,
+            Supplier<CompletableFuture<CallResult<RecordPositions>>> transaction) {
         if (last.isDone()) {
             failed.clear();
         }
@@ -100,34 +102,37 @@ final class SocketTransactions {
                 last.thenCompose(_ ->
                                 Collections.disjoint(failed, read)
                                         ? transaction.get()
-                                        : SocketTransactions.<Places>afterFailure())
+                                        : SocketTransactions.<RecordPositions>afterFailure())
                         .whenComplete((response, _) ->
                                 response.accept(_ -> {}, _ -> failed.addAll(read)));
         last = result;
         return result;
     }
 
-    private static <T> CompletableFuture<Answer<T>> afterFailure() {
+    private static <T> CompletableFuture<CallResult<T>> afterFailure() {
         return CompletableFuture.completedFuture(
-                Answer.refused(
+                CallResult.failure(
                         ErrorCode.INVALID_TXN_STATE,
                         "nothing was committed, because an earlier transaction with an offset of the same partition"
                                 + " failed: retry both in order"));
     }
 
-    private Function<AtomicWrite, CompletableFuture<Answer<Places>>> fenced(
-            AtomicWrite write, Function<AtomicWrite, CompletableFuture<Answer<Places>>> pool) {
+    private Function<AtomicWrite, CompletableFuture<CallResult<RecordPositions>>> fenced(
+            AtomicWrite write,
+            Function<AtomicWrite, CompletableFuture<CallResult<RecordPositions>>> pool) {
         var next = pool;
         for (var entry : write.nextOffsets().entrySet()) {
             Map<TopicPartition, Long> offsets = entry.getValue();
             GroupSubscription member = member(entry.getKey(), offsets.keySet());
             if (member != null) {
                 var inner = next;
-                next = asked -> member.transact(offsets, by -> inner.apply(asked.fencedBy(by)));
+                next =
+                        requested ->
+                                member.transact(offsets, by -> inner.apply(requested.fencedBy(by)));
             } else if (joined.contains(entry.getKey())) {
                 return _ ->
                         CompletableFuture.completedFuture(
-                                Answer.refused(
+                                CallResult.failure(
                                         ErrorCode.ILLEGAL_GENERATION,
                                         "this socket is no longer a member of group "
                                                 + entry.getKey()
@@ -142,7 +147,7 @@ final class SocketTransactions {
      */
     private @Nullable GroupSubscription member(String group, Set<TopicPartition> partitions) {
         GroupSubscription found = null;
-        for (Running each : running) {
+        for (SocketSubscription each : running) {
             GroupSubscription member = each.group();
             if (member != null
                     && member.group().equals(group)

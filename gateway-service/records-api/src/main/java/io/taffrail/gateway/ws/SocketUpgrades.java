@@ -7,15 +7,15 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteServlet;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.rest.queue.QueueEndpoint.WorkerSockets;
 import io.taffrail.gateway.rest.read.SubscribeQuery;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.SubscribeOptions;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class SocketUpgrades implements WorkerSockets {
     }
 
     private void produce(HttpCall call, String topic) throws IOException, ServletException {
-        Acks acks = acks(call);
+        ProduceAcks acks = acks(call);
         CallerAccess caller = call.caller();
         boolean isEnvelope = call.flag("envelope") || "record".equals(call.query("mode"));
         upgrade(
@@ -67,15 +67,16 @@ public final class SocketUpgrades implements WorkerSockets {
         if (subprotocol == Subprotocol.BIN_V1 && !options.isAsStored()) {
             throw new ProblemException(Problem.badRequest(OperationsSession.AS_STORED));
         }
-        var partitions = services.subscriptions().partitions(options.right(), options.partitions());
-        if (partitions instanceof Answer.Refused<?>(Rejected why)) {
+        var partitions =
+                services.subscriptions().partitions(options.permission(), options.partitions());
+        if (partitions instanceof CallResult.Failure<?>(Rejection why)) {
             throw new ProblemException(Problem.of(why));
         }
         long credit = call.longNumber("credit", Credit.UNLIMITED, 0, Long.MAX_VALUE);
         var first = new Command.Subscribe("", options, group, credit, Credit.UNLIMITED);
-        sockets.requireRoom();
+        sockets.requireCapacity();
         // Before the handshake, so that the client receives every record that is written after it.
-        Answer<ReaderStart> start = first.resolve(services.groups());
+        CallResult<ReaderStart> start = first.resolve(services.groups());
         open(
                 call,
                 subprotocol,
@@ -123,16 +124,16 @@ public final class SocketUpgrades implements WorkerSockets {
 
     private void open(HttpCall call, Subprotocol subprotocol, Function<Socket, Session> session)
             throws IOException, ServletException {
-        sockets.requireRoom();
+        sockets.requireCapacity();
         Handshake.accept(call, subprotocol);
         call.request()
                 .upgrade(UpgradedConnection.class)
                 .prepare(session, sockets, services.limits(), services.clock());
     }
 
-    private static Acks acks(HttpCall call) {
+    private static ProduceAcks acks(HttpCall call) {
         String text = call.query("acks", "all");
-        Acks acks = Acks.parse(text);
+        ProduceAcks acks = ProduceAcks.parse(text);
         if (acks == null) {
             throw new ProblemException(
                     Problem.badRequest("unknown acks=" + text + ": use all, 1 or 0"));

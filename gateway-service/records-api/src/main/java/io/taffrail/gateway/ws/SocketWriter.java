@@ -63,6 +63,7 @@ final class SocketWriter {
     /**
      * Accepts the bytes that can be written now, plus the rest of a partially written frame. Must
      * not be called while the writer is full.
+     *
      * @return the end position of the accepted frames
      */
     int offer(byte[] frames, int from, int to, IntUnaryOperator frameEnd) throws IOException {
@@ -77,13 +78,14 @@ final class SocketWriter {
             Spool.Queue queue = spool.newQueue();
             unsent = queue;
             queue.append(frames, sent, end - sent);
-            output.awaitRoom();
+            output.awaitWritable();
         }
         return end;
     }
 
     /**
      * Writes as many of the spooled bytes as the connection accepts.
+     *
      * @return whether it accepted any, which shows that the client is reading
      */
     boolean drain() throws IOException {
@@ -103,7 +105,7 @@ final class SocketWriter {
         if (writtenBytes == acceptedBytes) {
             unsent = null;
         } else {
-            output.awaitRoom();
+            output.awaitWritable();
         }
         return queue.size() < before;
     }

@@ -3,13 +3,13 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.Utf8;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Arrays;
 import java.util.List;
@@ -21,21 +21,21 @@ final class TopicProduceSession implements Session {
     private final SocketServices services;
     private final CallerAccess caller;
     private final String topic;
-    private final Acks acks;
+    private final ProduceAcks acks;
     private final boolean isEnvelope;
     private final Replies replies;
 
     /**
      * @param caller the owner of the socket
      * @param isEnvelope whether a frame is an envelope with key and value, rather than the value
-     * itself
+     *     itself
      */
     TopicProduceSession(
             Socket socket,
             SocketServices services,
             CallerAccess caller,
             String topic,
-            Acks acks,
+            ProduceAcks acks,
             boolean isEnvelope) {
         this.services = services;
         this.caller = caller;
@@ -46,8 +46,8 @@ final class TopicProduceSession implements Session {
     }
 
     @Override
-    public @Nullable Rejected objection() {
-        return caller.objection(Operation.WRITE, ResourceKind.TOPIC, topic);
+    public @Nullable Rejection closeCause() {
+        return caller.rejection(Operation.WRITE, ResourceKind.TOPIC, topic);
     }
 
     @Override
@@ -63,7 +63,7 @@ final class TopicProduceSession implements Session {
             record =
                     isEnvelope
                             ? RecordEnvelope.parse(
-                                    bytes, Utf8.behindMark(bytes, from, to), to, nowMs)
+                                    bytes, Utf8.afterByteOrderMark(bytes, from, to), to, nowMs)
                             : new NewRecord(
                                     null,
                                     Arrays.copyOfRange(bytes, from, to),
@@ -71,12 +71,12 @@ final class TopicProduceSession implements Session {
                                     NewRecord.ANY_PARTITION,
                                     nowMs);
         } catch (RecordEnvelope.Malformed e) {
-            refuse(Problem.badRequest(String.valueOf(e.getMessage())));
+            reject(Problem.badRequest(String.valueOf(e.getMessage())));
             return;
         }
         switch (services.pipeline().topics().findOrCreate(topic, caller)) {
-            case Answer.Refused<TopicImage> refused -> refuse(Problem.of(refused.rejected()));
-            case Answer.Given<TopicImage> given -> {
+            case CallResult.Failure<TopicImage> rejected -> reject(Problem.of(rejected.rejected()));
+            case CallResult.Success<TopicImage> given -> {
                 List<NewRecord> records = List.of(record);
                 replies.add(
                         "",
@@ -86,7 +86,7 @@ final class TopicProduceSession implements Session {
         }
     }
 
-    private void refuse(Problem problem) {
+    private void reject(Problem problem) {
         // Keep the order: there are no ids, so the client matches responses by position.
         replies.add(ServerFrames.error("", problem));
     }

@@ -37,7 +37,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
 
     /** The fields that are set at the end of the handshake. */
     private record Active(
-            Socket socket, Session session, FrameReader reader, OpenSockets sockets) {}
+            Socket socket, Session session, WebSocketFrameReader reader, OpenSockets sockets) {}
 
     /** Set once the client has sent an invalid frame. */
     private @Nullable SkippedFrames skipped;
@@ -62,16 +62,16 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         if (wrapper == null || prepared == null) {
             throw new IllegalStateException("the connection was upgraded before it was prepared");
         }
-        wrapper.setWriteTimeout(prepared.limits().silenceMsMax());
+        wrapper.setWriteTimeout(prepared.limits().inactivityMsMax());
         plan = null;
         var socket =
                 new Socket(
                         new ConnectionOutput(wrapper),
                         prepared.sockets().context(prepared.clock()));
         Session session = prepared.session().apply(socket);
-        socket.onRoom(session::hasRoom);
+        socket.onWritable(session::onWritable);
         var reader =
-                new FrameReader(
+                new WebSocketFrameReader(
                         prepared.limits().messageBytesMax(),
                         new MessageDispatcher(socket, session));
         active = new Active(socket, session, reader, prepared.sockets());
@@ -101,7 +101,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             case OPEN_READ -> read(now);
             case OPEN_WRITE -> {
                 now.socket().drain();
-                yield now.socket().isGone() ? SocketState.CLOSED : SocketState.UPGRADED;
+                yield now.socket().isDisconnected() ? SocketState.CLOSED : SocketState.UPGRADED;
             }
             case CONNECT_FAIL -> SocketState.UPGRADED;
             case STOP, DISCONNECT, ERROR, TIMEOUT -> {
@@ -114,7 +114,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     private SocketState read(Active now) {
         SocketWrapperBase<?> wrapper = connection;
         try {
-            while (wrapper != null && !now.socket().isGone()) {
+            while (wrapper != null && !now.socket().isDisconnected()) {
                 if (!now.socket().mayRead()) {
                     // Takes the connection off the poller, so TCP slows the client down.
                     return SocketState.SUSPENDED;
@@ -151,9 +151,9 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
      */
     private boolean take(Active now, byte[] bytes, int from, int to) {
         if (skipped != null) {
-            return !skipped.endWith(bytes, from, to);
+            return !skipped.skipToClose(bytes, from, to);
         }
-        now.socket().heard();
+        now.socket().onInput();
         try {
             now.reader().feed(bytes, from, to - from);
         } catch (FrameException e) {
@@ -175,7 +175,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         now.sockets().closed(now.socket());
         skipped = new SkippedFrames();
         byte[] rest = now.reader().rest();
-        return !skipped.endWith(rest, 0, rest.length);
+        return !skipped.skipToClose(rest, 0, rest.length);
     }
 
     private static void end(Active now) {

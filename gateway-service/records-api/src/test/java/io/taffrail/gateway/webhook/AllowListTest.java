@@ -23,9 +23,9 @@ class AllowListTest {
         return _ -> Stream.of(addresses).map(InetAddress::ofLiteral).toList();
     }
 
-    private static String objection(String entries, String url, String... addresses) {
+    private static String rejection(String entries, String url, String... addresses) {
         return new AllowList(List.of(entries.split(" ")))
-                .objection(AllowList.parse(url), resolvingTo(addresses));
+                .violation(AllowList.parse(url), resolvingTo(addresses));
     }
 
     @Test
@@ -37,7 +37,7 @@ class AllowListTest {
 
         assertThat(
                         new AllowList(List.of())
-                                .objection(AllowList.parse("https://example.com/T0KEN"), unused))
+                                .violation(AllowList.parse("https://example.com/T0KEN"), unused))
                 .contains("https://example.com ", "taffrail.gateway.webhook-targets")
                 .doesNotContain("T0KEN");
     }
@@ -61,7 +61,7 @@ class AllowListTest {
         "203.0.113.0/24, http://203.0.113.7, false",
     })
     void anOriginMustMatchInSchemeHostAndPort(String entry, String url, boolean isAllowed) {
-        assertThat(objection(entry, url, PUBLIC) == null).isEqualTo(isAllowed);
+        assertThat(rejection(entry, url, PUBLIC) == null).isEqualTo(isAllowed);
     }
 
     @ParameterizedTest
@@ -89,7 +89,7 @@ class AllowListTest {
                 "2001::1"
             })
     void oneInternalAddressBlocksAnAllowedHost(String address) {
-        assertThat(objection("https://*", "https://a.example", PUBLIC, address))
+        assertThat(rejection("https://*", "https://a.example", PUBLIC, address))
                 .contains("internal address", AllowList.SETTING);
     }
 
@@ -97,7 +97,7 @@ class AllowListTest {
     @ValueSource(
             strings = {PUBLIC, "172.32.0.1", "100.128.0.1", "2001:db8::1", "64:ff9b::cb00:7107"})
     void publicAddressesNeedNoRange(String address) {
-        assertThat(objection("https://*", "https://a.example", address)).isNull();
+        assertThat(rejection("https://*", "https://a.example", address)).isNull();
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class AllowListTest {
     })
     void anInternalAddressNeedsARangeOrAnEntryThatNamesIt(
             String entries, String url, String address, boolean isAllowed) {
-        assertThat(objection(entries, url, address) == null).isEqualTo(isAllowed);
+        assertThat(rejection(entries, url, address) == null).isEqualTo(isAllowed);
     }
 
     @Test
@@ -138,7 +138,7 @@ class AllowListTest {
 
         assertThat(
                         new AllowList(List.of("https://*"))
-                                .objection(AllowList.parse("https://a.example"), unknown))
+                                .violation(AllowList.parse("https://a.example"), unknown))
                 .isNull();
     }
 

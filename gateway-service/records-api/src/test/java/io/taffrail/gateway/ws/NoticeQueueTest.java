@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class NoticeQueueTest {
 
     @Test
-    void noticesWaitInTheirOrderUntilTheClientReads() {
+    void noticesWaitInOrderUntilTheClientReads() {
         var client = new SlowClient(0);
         var socket = new Socket(client, Clock.system());
         var notices = new NoticeQueue(socket);

@@ -3,7 +3,7 @@ package io.taffrail.gateway.ws;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** A connection that takes as many bytes as the test has made room for. */
+/** A connection that accepts only as many bytes as the test allows. */
 final class SlowClient implements SocketOutput {
 
     private final ByteArrayOutputStream taken = new ByteArrayOutputStream();

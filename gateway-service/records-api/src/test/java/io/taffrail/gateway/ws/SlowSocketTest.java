@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.memory.Spool;
-import io.taffrail.gateway.rest.connection.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionLimit;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.ReadWindow;
 import io.taffrail.kernel.runtime.Clock;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What is offered to a client that does not read all of it. Frames have four bytes here. */
+/** Output to a client that reads only part of it. Frames have four bytes here. */
 class SlowSocketTest {
 
     private static final byte[] FRAMES = "aaaabbbbcccc".getBytes(StandardCharsets.US_ASCII);
@@ -42,34 +42,34 @@ class SlowSocketTest {
     private final OpenSockets sockets =
             new OpenSockets(
                     new SocketLimits(
-                            ConnectionBound.of("sockets", "max", 9, 9, 9), MB, 1, 15_000, 45_000),
+                            ConnectionLimit.of("sockets", "max", 9, 9, 9), MB, 1, 15_000, 45_000),
                     spool);
     private final SlowClient client = new SlowClient(0);
     private final Socket socket = new Socket(client, sockets.context(clock));
     private final List<String> told = new ArrayList<>();
 
     @Test
-    void onlyTheFrameThatWasBegunIsKeptAndItsRestComesFirst() throws Exception {
-        socket.onRoom(() -> told.add("room"));
+    void onlyThePartlySentFrameIsKeptAndItsRemainderComesFirst() throws Exception {
+        socket.onWritable(() -> told.add("room"));
         client.room = 6;
         assertThat(offer(0)).isEqualTo(8);
         assertThat(spool.size()).isEqualTo(2);
-        assertThat(socket.hasRoom()).isFalse();
+        assertThat(socket.isWritable()).isFalse();
         assertThat(offer(8)).isEqualTo(8);
         assertThat(told).isEmpty();
         read(100);
         assertThat(told).containsExactly("room");
-        assertThat(socket.hasRoom()).isTrue();
+        assertThat(socket.isWritable()).isTrue();
         assertThat(offer(8)).isEqualTo(12);
         assertThat(client.text()).isEqualTo("aaaabbbbcccc");
         assertThat(spool.size()).isZero();
     }
 
     @Test
-    void repliesFollowTheFrameThatWasBegunAndOvertakeOtherRecords() throws Exception {
+    void repliesFollowThePartlySentFrameAndOvertakeOtherRecords() throws Exception {
         client.room = 2;
         assertThat(offer(0)).isEqualTo(4);
-        socket.control(Frames.pong(new byte[0]));
+        socket.control(WebSocketFrames.pong(new byte[0]));
         socket.send(new JsonBytes(2).ascii("{}"));
         assertThat(offer(4)).isEqualTo(4);
         read(100);
@@ -82,9 +82,10 @@ class SlowSocketTest {
         client.room = Integer.MAX_VALUE;
         assertThat(offer(0)).isEqualTo(12);
         socket.whenRead(() -> told.add("c"));
-        socket.heardPong(new byte[0]);
+        socket.onPong(new byte[0]);
         assertThat(told).isEmpty();
-        socket.heardPong(Arrays.copyOfRange(client.bytes(), 14, 12 + Frames.PING_FRAME_BYTES));
+        socket.onPong(
+                Arrays.copyOfRange(client.bytes(), 14, 12 + WebSocketFrames.PING_FRAME_BYTES));
         assertThat(told).containsExactly("c");
     }
 
@@ -99,7 +100,7 @@ class SlowSocketTest {
         assertThat(told).isEmpty();
         read(1);
         assertThat(told).containsExactly("b");
-        read(Frames.PING_FRAME_BYTES + 3);
+        read(WebSocketFrames.PING_FRAME_BYTES + 3);
         assertThat(offer(8)).isEqualTo(12);
         socket.whenRead(() -> told.add("c"));
         socket.disconnect();
@@ -127,9 +128,9 @@ class SlowSocketTest {
         assertThat(offer(0)).isEqualTo(4);
         nowMs.set(40_000);
         read(0);
-        assertThat(socket.silentMs()).isEqualTo(40_000);
+        assertThat(socket.inactiveMs()).isEqualTo(40_000);
         read(1);
-        assertThat(socket.silentMs()).isZero();
+        assertThat(socket.inactiveMs()).isZero();
     }
 
     @Test

@@ -11,7 +11,7 @@ import io.taffrail.kernel.runtime.Clock;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** What a subscriber hears who is too slow. */
+/** The frames that a slow subscriber receives. */
 class SocketSinkTest {
 
     private final SlowClient client = new SlowClient(Integer.MAX_VALUE);
@@ -31,7 +31,7 @@ class SocketSinkTest {
     }
 
     @Test
-    void onSlowSkipSaysHowManyWereSkippedAndCountsThem() throws Exception {
+    void onSlowSkipReportsAndCountsTheSkippedRecords() throws Exception {
         sink.skipped(new TopicPartition("orders", 1), 42);
         assertThat(client.text())
                 .endsWith(

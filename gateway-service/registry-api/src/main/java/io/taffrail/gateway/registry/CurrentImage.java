@@ -10,60 +10,60 @@ import java.util.List;
  */
 final class CurrentImage {
 
-    private final SchemaLog log;
-    private List<Runnable> asking = List.of();
+    private final RegistryLogFollower log;
+    private List<Runnable> waiting = List.of();
     private List<Runnable> next = new ArrayList<>();
-    private int question;
+    private int requestNumber;
 
-    CurrentImage(SchemaLog log) {
+    CurrentImage(RegistryLogFollower log) {
         this.log = log;
-        log.onBegin(this::askAgain);
+        log.onBegin(this::restart);
     }
 
     /** Runs the task when everything that is committed now is in the image. */
     void whenCurrent(Runnable task) {
         next.add(task);
-        if (asking.isEmpty()) {
-            ask();
+        if (waiting.isEmpty()) {
+            requestEnd();
         }
     }
 
-    private void ask() {
-        asking = next;
+    private void requestEnd() {
+        waiting = next;
         next = new ArrayList<>();
-        int asked = ++question;
-        if (!log.isThere()) {
-            answer();
+        int number = ++requestNumber;
+        if (!log.exists()) {
+            complete();
             return;
         }
-        log.askEnd(end ->
+        log.requestEndOffset(end ->
                 log.await(
                         end,
                         () -> {
-                            if (asked == question) {
-                                answer();
+                            if (number == requestNumber) {
+                                complete();
                             }
                         }));
     }
 
-    private void answer() {
-        List<Runnable> answered = asking;
-        asking = List.of();
-        answered.forEach(Runnable::run);
-        if (asking.isEmpty() && !next.isEmpty()) {
-            ask();
+    private void complete() {
+        List<Runnable> ready = waiting;
+        waiting = List.of();
+        ready.forEach(Runnable::run);
+        if (waiting.isEmpty() && !next.isEmpty()) {
+            requestEnd();
         }
     }
 
     /** The log is reread from its start, so the request in flight will never complete. */
-    private void askAgain() {
-        List<Runnable> all = new ArrayList<>(asking);
+    private void restart() {
+        List<Runnable> all = new ArrayList<>(waiting);
         all.addAll(next);
         next = all;
-        asking = List.of();
-        question++;
+        waiting = List.of();
+        requestNumber++;
         if (!next.isEmpty()) {
-            ask();
+            requestEnd();
         }
     }
 }

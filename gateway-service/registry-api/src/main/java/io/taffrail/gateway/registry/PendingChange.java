@@ -2,9 +2,9 @@ package io.taffrail.gateway.registry;
 
 import io.taffrail.schema.RegistryEntry;
 import io.taffrail.schema.RegistryImage;
-import io.taffrail.schema.rules.Change;
-import io.taffrail.schema.rules.Change.Decision;
-import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.RegistryChange;
+import io.taffrail.schema.rules.RegistryChange.Decision;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.StableIds;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,19 +16,19 @@ final class PendingChange<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingChange.class);
 
-    private final Change<T> change;
-    private final CompletableFuture<Outcome<T>> answer;
-    private Outcome<T> outcome =
-            new Outcome.Refused<>(Refusal.timeout("it timed out in the queue"));
+    private final RegistryChange<T> change;
+    private final CompletableFuture<ChangeOutcome<T>> future;
+    private ChangeOutcome<T> outcome =
+            new ChangeOutcome.Rejected<>(RegistryException.timeout("it timed out in the queue"));
 
-    PendingChange(Change<T> change, CompletableFuture<Outcome<T>> answer) {
+    PendingChange(RegistryChange<T> change, CompletableFuture<ChangeOutcome<T>> future) {
         this.change = change;
-        this.answer = answer;
+        this.future = future;
     }
 
     /** Whether the caller has stopped waiting. */
-    boolean isOver() {
-        return answer.isDone();
+    boolean isAbandoned() {
+        return future.isDone();
     }
 
     /**
@@ -38,24 +38,25 @@ final class PendingChange<T> {
     List<RegistryEntry> decide(RegistryImage image, long nowMs) {
         try {
             Decision<T> decision = StableIds.decide(change, image, nowMs);
-            outcome = new Outcome.Done<>(decision.answer());
+            outcome = new ChangeOutcome.Done<>(decision.result());
             return decision.entries();
-        } catch (Refusal refusal) {
-            outcome = new Outcome.Refused<>(refusal);
+        } catch (RegistryException rejection) {
+            outcome = new ChangeOutcome.Rejected<>(rejection);
         } catch (RuntimeException | StackOverflowError e) {
             LOG.error("the registry failed to process a request", e);
             outcome =
-                    new Outcome.Refused<>(
-                            Refusal.store("internal error in the registry; see the gateway's log"));
+                    new ChangeOutcome.Rejected<>(
+                            RegistryException.store(
+                                    "internal error in the registry; see the gateway's log"));
         }
         return List.of();
     }
 
-    void tell() {
-        answer.complete(outcome);
+    void complete() {
+        future.complete(outcome);
     }
 
-    void refuse(Refusal refusal) {
-        answer.complete(new Outcome.Refused<>(refusal));
+    void reject(RegistryException rejection) {
+        future.complete(new ChangeOutcome.Rejected<>(rejection));
     }
 }

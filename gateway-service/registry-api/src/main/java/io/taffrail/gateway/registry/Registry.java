@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -14,8 +14,8 @@ import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryEntry;
 import io.taffrail.schema.RegistryEntry.SchemaWritten;
 import io.taffrail.schema.RegistryImage;
-import io.taffrail.schema.rules.Change;
-import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.RegistryChange;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.StableIds;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +38,7 @@ public final class Registry implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final Loop loop;
     private final Clock clock;
-    private final SchemaLog log;
+    private final RegistryLogFollower log;
     private final CurrentImage current;
     private final RegistryWrites writes;
     private final RegistryTopic topic;
@@ -67,7 +67,9 @@ public final class Registry implements AutoCloseable {
         this.metadata = metadata;
         this.loop = loop;
         this.clock = clock;
-        this.log = new SchemaLog(reader, loop, RegistryTopic.PARTITION, next -> image = next);
+        this.log =
+                new RegistryLogFollower(
+                        reader, loop, RegistryTopic.PARTITION, next -> image = next);
         this.current = new CurrentImage(log);
         this.writes = new RegistryWrites(log, current, writer, loop, clock, marks);
         this.topic = new RegistryTopic(admin);
@@ -95,7 +97,7 @@ public final class Registry implements AutoCloseable {
             isRead = true;
             recordPins();
         });
-        writes.goOn();
+        writes.advance();
     }
 
     /** Writes one version at a time, so that no batch is too large. Runs on the loop. */
@@ -108,17 +110,17 @@ public final class Registry implements AutoCloseable {
             return;
         }
         isRecordingPins = true;
-        var outcome = new CompletableFuture<Outcome<Boolean>>();
+        var outcome = new CompletableFuture<ChangeOutcome<Boolean>>();
         outcome.thenAccept(result ->
                 loop.execute(() -> {
                     isRecordingPins = false;
-                    if (result instanceof Outcome.Done<Boolean>) {
+                    if (result instanceof ChangeOutcome.Done<Boolean>) {
                         recordPins();
                     }
                 }));
-        Change<Boolean> first =
+        RegistryChange<Boolean> first =
                 (latest, _) ->
-                        new Change.Decision<>(
+                        new RegistryChange.Decision<>(
                                 latest.withPinsToRecord().stream()
                                         .limit(1)
                                         .<RegistryEntry>map(SchemaWritten::new)
@@ -135,6 +137,7 @@ public final class Registry implements AutoCloseable {
     /**
      * Returns everything that was registered before the call, through any gateway. If the log is
      * unavailable, returns the state that was last read.
+     *
      * @throws Refusal if the log has never been read
      */
     public RegistryImage current() {
@@ -160,8 +163,8 @@ public final class Registry implements AutoCloseable {
         return isRead ? image : current();
     }
 
-    private static Refusal notRead() {
-        return Refusal.store(
+    private static RegistryException notRead() {
+        return RegistryException.store(
                 "this gateway has not read topic "
                         + RegistryTopic.NAME
                         + " yet: check that its leader is up");
@@ -174,52 +177,53 @@ public final class Registry implements AutoCloseable {
     }
 
     /** Returns the result that a change would have now, without writing anything. */
-    public <T> T validate(RegistryImage current, Change<T> change) {
-        return StableIds.decide(change, current, clock.nowMs()).answer();
+    public <T> T validate(RegistryImage current, RegistryChange<T> change) {
+        return StableIds.decide(change, current, clock.nowMs()).result();
     }
 
     /**
      * Applies a change, and waits until it is replicated.
+     *
      * @throws Refusal if it is rejected, or its outcome is unknown
      */
-    public <T> T change(Change<T> change) {
-        var answer = new CompletableFuture<Outcome<T>>();
+    public <T> T change(RegistryChange<T> change) {
+        var response = new CompletableFuture<ChangeOutcome<T>>();
         loop.execute(() -> {
-            writes.submit(new PendingChange<>(change, answer));
+            writes.submit(new PendingChange<>(change, response));
             createIfNeeded();
         });
-        Outcome<T> late =
-                new Outcome.Refused<>(
-                        Refusal.timeout(
+        ChangeOutcome<T> late =
+                new ChangeOutcome.Rejected<>(
+                        RegistryException.timeout(
                                 "the write to topic "
                                         + RegistryTopic.NAME
                                         + " timed out. It may still succeed: check what is registered, or retry"));
-        Outcome<T> outcome =
-                answer.completeOnTimeout(late, WRITE_WAIT_MS, TimeUnit.MILLISECONDS).join();
+        ChangeOutcome<T> outcome =
+                response.completeOnTimeout(late, WRITE_WAIT_MS, TimeUnit.MILLISECONDS).join();
         return switch (outcome) {
-            case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Refusal refusal) -> throw refusal;
+            case ChangeOutcome.Done<T>(T value) -> value;
+            case ChangeOutcome.Rejected<T>(RegistryException rejection) -> throw rejection;
         };
     }
 
     /** If the topic does not exist, the changes are decided after it is created. */
     private void createIfNeeded() {
-        if (!isKnown || log.isThere() || isCreating) {
+        if (!isKnown || log.exists() || isCreating) {
             return;
         }
-        writes.answerWithoutLog();
+        writes.completeWithoutLog();
         if (writes.isEmpty()) {
             return;
         }
-        Rejected obstacle = topic.obstacle();
-        if (obstacle != null) {
-            writes.refuseAll(
-                    Refusal.store(
+        Rejection rejection = topic.creationError();
+        if (rejection != null) {
+            writes.rejectAll(
+                    RegistryException.store(
                             "topic "
                                     + RegistryTopic.NAME
                                     + " cannot be created: "
-                                    + obstacle.message()));
-            topic.forgetObstacle();
+                                    + rejection.message()));
+            topic.clearCreationError();
             return;
         }
         topic.create(metadata.image());

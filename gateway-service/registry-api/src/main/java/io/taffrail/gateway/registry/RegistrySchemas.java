@@ -1,6 +1,6 @@
 package io.taffrail.gateway.registry;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.Affinity;
@@ -11,11 +11,11 @@ import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.ParsedSchema;
-import io.taffrail.schema.rules.Change;
 import io.taffrail.schema.rules.Parsing;
-import io.taffrail.schema.rules.Refusal;
-import io.taffrail.schema.rules.Registration;
+import io.taffrail.schema.rules.RegistryChange;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.SchemaLookup;
+import io.taffrail.schema.rules.SchemaRegistration;
 import io.taffrail.schema.rules.SchemaRequest;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RegistrySchemas implements KnownSchemas {
 
-    private static final int REMEMBERED_MAX = 10_000;
+    private static final int CACHED_MAX = 10_000;
 
     private final Registry registry;
     private final Parsing parsing;
@@ -47,7 +47,7 @@ public final class RegistrySchemas implements KnownSchemas {
 
     private record Lookups(
             RegistryImage image,
-            Map<Place, KnownSchema> parsed,
+            Map<SubjectVersion, KnownSchema> parsed,
             Map<Integer, KnownSchema> byId,
             Map<Use, Optional<RelatedSchema>> related) {
 
@@ -60,7 +60,7 @@ public final class RegistrySchemas implements KnownSchemas {
         }
     }
 
-    private record Place(String subject, int version) {}
+    private record SubjectVersion(String subject, int version) {}
 
     private record Use(String topic, boolean isKey, int id) {}
 
@@ -76,19 +76,19 @@ public final class RegistrySchemas implements KnownSchemas {
     public @Nullable Object state() {
         try {
             return registry.known();
-        } catch (Refusal e) {
+        } catch (RegistryException e) {
             return null;
         }
     }
 
     @Override
     public void catchUp() {
-        answer(registry::current);
+        toResult(registry::current);
     }
 
     @Override
-    public Answer<Optional<KnownSchema>> latest(String subject) {
-        return answer(() -> {
+    public CallResult<Optional<KnownSchema>> latest(String subject) {
+        return toResult(() -> {
             RegistryImage image = registry.known();
             return Optional.ofNullable(image.latest(target(image, subject)))
                     .map(each -> known(image, each));
@@ -96,8 +96,8 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     @Override
-    public Answer<Optional<KnownSchema>> version(String subject, int version) {
-        return answer(() -> {
+    public CallResult<Optional<KnownSchema>> version(String subject, int version) {
+        return toResult(() -> {
             RegistryImage image = registry.current();
             return Optional.ofNullable(image.versions(target(image, subject)).get(version))
                     .map(each -> known(image, each));
@@ -105,8 +105,8 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     @Override
-    public Answer<SortedMap<Integer, KnownSchema>> versions(String subject) {
-        return answer(() -> {
+    public CallResult<SortedMap<Integer, KnownSchema>> versions(String subject) {
+        return toResult(() -> {
             RegistryImage image = registry.known();
             SortedMap<Integer, KnownSchema> versions = new TreeMap<>();
             image.versions(image.resolve(subject)).values().stream()
@@ -118,7 +118,7 @@ public final class RegistrySchemas implements KnownSchemas {
 
     @Override
     public boolean hasDeletedVersions(String subject) {
-        return answer(() ->
+        return toResult(() ->
                         registry
                                 .known()
                                 .versions(registry.known().resolve(subject))
@@ -129,16 +129,17 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     @Override
-    public boolean isOf(String subject, int id) {
+    public boolean isRegisteredUnder(String subject, int id) {
         try {
             // A missing version may have just been registered.
-            return isOf(registry.known(), subject, id) || isOf(registry.current(), subject, id);
-        } catch (Refusal e) {
+            return isRegisteredUnder(registry.known(), subject, id)
+                    || isRegisteredUnder(registry.current(), subject, id);
+        } catch (RegistryException e) {
             return true;
         }
     }
 
-    private static boolean isOf(RegistryImage image, String subject, int id) {
+    private static boolean isRegisteredUnder(RegistryImage image, String subject, int id) {
         return Stream.of(subject, image.resolve(subject))
                 .flatMap(name -> image.versions(name).values().stream())
                 .anyMatch(each -> each.id() == id);
@@ -184,7 +185,7 @@ public final class RegistrySchemas implements KnownSchemas {
     private Lookups lookups(RegistryImage image) {
         Lookups known = lookups;
         if (known.image() != image
-                || Math.max(known.parsed().size(), known.related().size()) >= REMEMBERED_MAX) {
+                || Math.max(known.parsed().size(), known.related().size()) >= CACHED_MAX) {
             known = new Lookups(image);
             lookups = known;
         }
@@ -239,7 +240,7 @@ public final class RegistrySchemas implements KnownSchemas {
         boolean isElsewhere =
                 !Subject.parse(target).context().equals(Subject.parse(subject).context());
         if (isElsewhere && !image.versions(subject).isEmpty()) {
-            throw Refusal.notPermitted(
+            throw RegistryException.notPermitted(
                     "subject %s has versions, and is also an alias of %s, whose ids have another meaning: remove the alias"
                             .formatted(subject, target));
         }
@@ -261,7 +262,7 @@ public final class RegistrySchemas implements KnownSchemas {
                 found = lookup.apply(image);
             }
             return found;
-        } catch (Refusal e) {
+        } catch (RegistryException e) {
             return null;
         }
     }
@@ -275,14 +276,14 @@ public final class RegistrySchemas implements KnownSchemas {
         return lookups(image)
                 .parsed()
                 .computeIfAbsent(
-                        new Place(schema.subject(), schema.version()),
+                        new SubjectVersion(schema.subject(), schema.version()),
                         _ -> new KnownSchema(schema.id(), parsing.parse(image, schema)));
     }
 
     @Override
-    public Answer<KnownSchema> register(String subject, SchemaType type, String text) {
-        return answer(() -> {
-            Change<RegisteredSchema> registration = registration(subject, type, text);
+    public CallResult<KnownSchema> register(String subject, SchemaType type, String text) {
+        return toResult(() -> {
+            RegistryChange<RegisteredSchema> registration = registration(subject, type, text);
             RegisteredSchema schema = registry.change(registration);
             return new KnownSchema(schema.id(), parsing.parse(registry.image(), schema));
         });
@@ -292,18 +293,19 @@ public final class RegistrySchemas implements KnownSchemas {
      * The caller is authorized only for this subject, so the target of an alias gets no new
      * version.
      */
-    private Change<RegisteredSchema> registration(String subject, SchemaType type, String text) {
+    private RegistryChange<RegisteredSchema> registration(
+            String subject, SchemaType type, String text) {
         return (image, nowMs) -> {
             String target = image.resolve(subject);
-            Change.Decision<RegisteredSchema> decision =
-                    new Registration(
+            RegistryChange.Decision<RegisteredSchema> decision =
+                    new SchemaRegistration(
                                     parsing,
                                     Subject.parse(target),
                                     SchemaRequest.of(type, text),
                                     false)
                             .decide(image, nowMs);
             if (!target.equals(subject) && !decision.entries().isEmpty()) {
-                throw Refusal.notPermitted(
+                throw RegistryException.notPermitted(
                         "subject "
                                 + subject
                                 + " is an alias: register the schema under "
@@ -327,21 +329,21 @@ public final class RegistrySchemas implements KnownSchemas {
                                                     registration(
                                                             subject, added.type(), added.text())))
                                     .contains(topic));
-        } catch (Refusal e) {
+        } catch (RegistryException e) {
             return false;
         }
     }
 
-    private static <T> Answer<T> answer(Supplier<T> question) {
+    private static <T> CallResult<T> toResult(Supplier<T> query) {
         try {
-            return Answer.of(question.get());
-        } catch (Refusal refusal) {
+            return CallResult.of(query.get());
+        } catch (RegistryException rejection) {
             int hundreds = 500_00;
-            return Answer.refused(
-                    refusal.code() >= hundreds
+            return CallResult.failure(
+                    rejection.code() >= hundreds
                             ? ErrorCode.LEADER_NOT_AVAILABLE
                             : ErrorCode.INVALID_RECORD,
-                    String.valueOf(refusal.getMessage()));
+                    String.valueOf(rejection.getMessage()));
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.registry;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import java.util.Map;
@@ -24,8 +24,8 @@ final class RegistryTopic {
     private static final int REPLICAS = 3;
 
     private final ClusterAdmin admin;
-    private boolean isAsking;
-    private volatile @Nullable Rejected obstacle;
+    private boolean isCreating;
+    private volatile @Nullable Rejection creationError;
 
     RegistryTopic(ClusterAdmin admin) {
         this.admin = admin;
@@ -36,10 +36,10 @@ final class RegistryTopic {
      * the loop.
      */
     void create(MetadataImage image) {
-        if (isAsking) {
+        if (isCreating) {
             return;
         }
-        isAsking = true;
+        isCreating = true;
         long brokers =
                 image.nodes().stream()
                         .filter(node -> node.role() == NodeRole.BROKER && !node.fenced())
@@ -52,23 +52,23 @@ final class RegistryTopic {
                         TopicConfigs.MIN_INSYNC_REPLICAS,
                         replicas == REPLICAS ? "2" : "1");
         admin.createTopic(new NewTopic(NAME, 1, (short) replicas, Map.of(), settings), false)
-                .thenAccept(answer -> {
-                    obstacle =
-                            answer instanceof Answer.Refused<Done>(Rejected why)
+                .thenAccept(response -> {
+                    creationError =
+                            response instanceof CallResult.Failure<Done>(Rejection why)
                                             && why.reason() != ErrorCode.TOPIC_ALREADY_EXISTS
                                     ? why
                                     : null;
-                    isAsking = false;
+                    isCreating = false;
                 });
     }
 
     /** The controller's reason for rejecting the creation, if any. */
-    @Nullable Rejected obstacle() {
-        return obstacle;
+    @Nullable Rejection creationError() {
+        return creationError;
     }
 
     /** Clears the error, so that the next change retries the creation. */
-    void forgetObstacle() {
-        obstacle = null;
+    void clearCreationError() {
+        creationError = null;
     }
 }

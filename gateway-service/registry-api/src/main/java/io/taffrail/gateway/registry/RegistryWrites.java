@@ -1,9 +1,9 @@
 package io.taffrail.gateway.registry;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ConditionalWriter;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -12,11 +12,11 @@ import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
-import io.taffrail.schema.EntryCodec;
-import io.taffrail.schema.EntryCodec.Stored;
 import io.taffrail.schema.RegistryEntry;
+import io.taffrail.schema.RegistryEntryCodec;
+import io.taffrail.schema.RegistryEntryCodec.Stored;
 import io.taffrail.schema.RegistryImage;
-import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.RegistryException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class RegistryWrites {
     private static final int TIMEOUT_MS = 5_000;
     private static final Backoff BACKOFF = new Backoff(20, 500);
 
-    private final SchemaLog log;
+    private final RegistryLogFollower log;
     private final CurrentImage current;
     private final ConditionalWriter writer;
     private final Loop loop;
@@ -43,13 +43,14 @@ final class RegistryWrites {
     private final Supplier<byte[]> marks;
     private final ArrayDeque<PendingChange<?>> waiting = new ArrayDeque<>();
 
-    private boolean isAtWork;
+    private boolean isWriting;
 
     /** The maximum number of changes in the next batch; 1 after a batch that was too large. */
     private int changesMax = Integer.MAX_VALUE;
 
     /**
      * A batch in flight.
+     *
      * @param at the only offset at which it can be appended
      * @param mark distinguishes it from the batches of other gateways at that offset
      */
@@ -64,7 +65,7 @@ final class RegistryWrites {
      * @param marks supplies a value that is unique to each write
      */
     RegistryWrites(
-            SchemaLog log,
+            RegistryLogFollower log,
             CurrentImage current,
             ConditionalWriter writer,
             Loop loop,
@@ -80,13 +81,13 @@ final class RegistryWrites {
 
     void submit(PendingChange<?> change) {
         waiting.add(change);
-        goOn();
+        advance();
     }
 
     /** Starts the next batch, unless one is in flight or there is no log. */
-    void goOn() {
-        if (!isAtWork && log.isThere() && !waiting.isEmpty()) {
-            isAtWork = true;
+    void advance() {
+        if (!isWriting && log.exists() && !waiting.isEmpty()) {
+            isWriting = true;
             current.whenCurrent(this::decide);
         }
     }
@@ -94,13 +95,13 @@ final class RegistryWrites {
     /**
      * Completes the changes that write nothing and so need no log: failed lookups and rejections.
      */
-    void answerWithoutLog() {
+    void completeWithoutLog() {
         waiting.removeIf(change -> {
-            boolean isAnswered = change.decide(RegistryImage.EMPTY, clock.nowMs()).isEmpty();
-            if (isAnswered) {
-                change.tell();
+            boolean isComplete = change.decide(RegistryImage.EMPTY, clock.nowMs()).isEmpty();
+            if (isComplete) {
+                change.complete();
             }
-            return isAnswered;
+            return isComplete;
         });
     }
 
@@ -109,8 +110,8 @@ final class RegistryWrites {
     }
 
     /** Rejects all queued changes, for example because the topic cannot be created. */
-    void refuseAll(Refusal why) {
-        waiting.forEach(change -> change.refuse(why));
+    void rejectAll(RegistryException why) {
+        waiting.forEach(change -> change.reject(why));
         waiting.clear();
     }
 
@@ -126,11 +127,11 @@ final class RegistryWrites {
                 && changes.size() < changesMax
                 && batch.sizeInBytes() < BATCH_BYTES_MAX) {
             PendingChange<?> change = waiting.remove();
-            if (change.isOver()) {
+            if (change.isAbandoned()) {
                 continue;
             }
             for (RegistryEntry entry : change.decide(next, nowMs)) {
-                Stored stored = EntryCodec.write(entry);
+                Stored stored = RegistryEntryCodec.write(entry);
                 batch.append(nowMs, stored.key(), stored.value(), headers);
                 next = next.evolve(entry);
                 entries.add(entry);
@@ -141,44 +142,46 @@ final class RegistryWrites {
             finish(changes);
             return;
         }
-        log.seek(mark);
+        log.watchForMark(mark);
         send(new Batch(log.position(), mark, batch.build(), entries, changes), 1);
     }
 
     private void finish(List<PendingChange<?>> changes) {
-        changes.forEach(PendingChange::tell);
+        changes.forEach(PendingChange::complete);
         next();
     }
 
     private void next() {
-        isAtWork = false;
-        goOn();
+        isWriting = false;
+        advance();
     }
 
     /** A batch with an unknown outcome is sent again and never replaced: it may still arrive. */
     private void send(Batch batch, int attempt) {
         AppendCondition condition = AppendCondition.nothingSince(batch.at);
         writer.appendIf(RegistryTopic.PARTITION, batch.bytes, condition, TIMEOUT_MS)
-                .thenAccept(answer -> loop.execute(() -> hear(batch, attempt, answer)));
+                .thenAccept(response -> loop.execute(() -> onResponse(batch, attempt, response)));
     }
 
-    private void hear(Batch batch, int attempt, Answer<AppendOutcome> answer) {
-        switch (answer) {
-            case Answer.Given<AppendOutcome>(AppendOutcome.Appended _) -> written(batch);
-            case Answer.Given<AppendOutcome>(AppendOutcome.Changed _) -> lookAgain(batch, attempt);
-            case Answer.Given<AppendOutcome>(AppendOutcome.LookAgain()) -> {
+    private void onResponse(Batch batch, int attempt, CallResult<AppendOutcome> response) {
+        switch (response) {
+            case CallResult.Success<AppendOutcome>(AppendOutcome.Appended _) -> written(batch);
+            case CallResult.Success<AppendOutcome>(AppendOutcome.Changed _) ->
+                    onConflict(batch, attempt);
+            case CallResult.Success<AppendOutcome>(AppendOutcome.ReadAgain()) -> {
                 // The log ends before the position that this gateway has read.
                 log.begin();
                 decideAgain(batch);
             }
-            case Answer.Refused<AppendOutcome>(Rejected why) -> refused(batch, attempt, why);
+            case CallResult.Failure<AppendOutcome>(Rejection why) ->
+                    onRejected(batch, attempt, why);
         }
     }
 
     private void written(Batch batch) {
         changesMax = Integer.MAX_VALUE;
         if (log.position() == batch.at) {
-            log.take(batch.entries);
+            log.applyWritten(batch.entries);
         }
         finish(batch.changes);
     }
@@ -186,7 +189,7 @@ final class RegistryWrites {
     /**
      * The log has records at the offset: either an earlier attempt of this batch, or another batch.
      */
-    private void lookAgain(Batch batch, int attempt) {
+    private void onConflict(Batch batch, int attempt) {
         current.whenCurrent(() -> {
             if (log.isMarkFound()) {
                 written(batch);
@@ -204,7 +207,7 @@ final class RegistryWrites {
         next();
     }
 
-    private void refused(Batch batch, int attempt, Rejected why) {
+    private void onRejected(Batch batch, int attempt, Rejection why) {
         boolean isTooLarge =
                 why.reason() == ErrorCode.MESSAGE_TOO_LARGE
                         || why.reason() == ErrorCode.RECORD_LIST_TOO_LARGE;
@@ -213,11 +216,11 @@ final class RegistryWrites {
             decideAgain(batch);
         } else if (isTooLarge) {
             changesMax = Integer.MAX_VALUE;
-            refuse(batch, Refusal.tooLarge(why.message()));
+            reject(batch, RegistryException.tooLarge(why.message()));
         } else if (why.reason().isRetriable()) {
             sendLater(batch, attempt);
         } else {
-            refuse(batch, Refusal.store(why.message()));
+            reject(batch, RegistryException.store(why.message()));
         }
     }
 
@@ -225,8 +228,8 @@ final class RegistryWrites {
         loop.schedule(BACKOFF.delayMs(attempt), () -> send(batch, attempt + 1));
     }
 
-    private void refuse(Batch batch, Refusal why) {
-        batch.changes.forEach(change -> change.refuse(why));
+    private void reject(Batch batch, RegistryException why) {
+        batch.changes.forEach(change -> change.reject(why));
         next();
     }
 }

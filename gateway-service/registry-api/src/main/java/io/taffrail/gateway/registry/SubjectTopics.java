@@ -25,9 +25,10 @@ final class SubjectTopics {
     /**
      * A name alone proves nothing: {@code carts-eu} may be a custom subject of another team. The
      * subject's schemas must describe a record with the name.
+     *
      * @param mayBeShared whether to include the topics that are configured with RecordNameStrategy.
-     * They share the subject, so none of them may add a version to it. False for an operation that
-     * needs an existing version as proof
+     *     They share the subject, so none of them may add a version to it. False for an operation
+     *     that needs an existing version as proof
      * @param added the result of a registration, or null
      */
     static List<String> of(

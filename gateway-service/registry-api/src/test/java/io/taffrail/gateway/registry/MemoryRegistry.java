@@ -7,7 +7,7 @@ import io.taffrail.schema.rules.ParsedSchemas;
 import io.taffrail.schema.rules.Parsing;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The registry of one gateway, on a cluster in memory that several may share. */
+/** The registry of one gateway, on an in-memory cluster that several may share. */
 public final class MemoryRegistry implements AutoCloseable {
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -35,7 +35,7 @@ public final class MemoryRegistry implements AutoCloseable {
         return parsing;
     }
 
-    /** What a task of its loop has thrown, which is a bug, or null. */
+    /** The exception of a failed loop task, which indicates a bug, or null. */
     public Throwable failure() {
         return failure.get();
     }

@@ -4,23 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
-import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryEntry.SchemaWritten;
+import io.taffrail.schema.SchemaReference;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
-import io.taffrail.schema.rules.Change;
 import io.taffrail.schema.rules.Deletions;
-import io.taffrail.schema.rules.Refusal;
-import io.taffrail.schema.rules.Registration;
+import io.taffrail.schema.rules.RegistryChange;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.SchemaLookup;
+import io.taffrail.schema.rules.SchemaRegistration;
 import io.taffrail.schema.rules.SchemaRequest;
 import io.taffrail.schema.rules.SettingChanges;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ class RegistryTest {
     private static RegisteredSchema register(MemoryRegistry at, String subject, String text) {
         return at.registry()
                 .change(
-                        new Registration(
+                        new SchemaRegistration(
                                 at.parsing(),
                                 Subject.parse(subject),
                                 SchemaRequest.of(SchemaType.AVRO, text),
@@ -62,7 +62,7 @@ class RegistryTest {
     }
 
     @Test
-    void whatOneGatewayRegistersAnotherOneKnows() {
+    void aSchemaRegisteredAtOneGatewayIsVisibleAtAnother() {
         RegisteredSchema schema = register(one, "orders-value", "\"int\"");
 
         assertThat(other.registry().current().latest("orders-value")).isEqualTo(schema);
@@ -99,7 +99,7 @@ class RegistryTest {
     }
 
     @Test
-    void answersThatAreLostChangeNothingOfThat() throws Exception {
+    void eachSchemaGetsOneIdEvenIfResponsesAreLost() throws Exception {
         int changes = 300;
         var random = new Random(7);
         Map<Integer, String> texts = new HashMap<>();
@@ -109,7 +109,7 @@ class RegistryTest {
                 int number = random.nextInt(40);
                 MemoryRegistry at = random.nextBoolean() ? one : other;
                 if (random.nextInt(5) == 0) {
-                    cluster.loseNextAnswers(1 + random.nextInt(2));
+                    cluster.loseNextResponses(1 + random.nextInt(2));
                 }
                 calls.add(threads.submit(() -> register(at, "s", enumeration(number))));
             }
@@ -126,7 +126,7 @@ class RegistryTest {
         assertThat(all).hasSize(texts.size());
     }
 
-    /** Enumerations with a default can follow one another. */
+    /** Enums with a default are compatible with each other. */
     private static String enumeration(int number) {
         return "{\"type\":\"enum\",\"name\":\"E\",\"symbols\":[\"A\",\"B"
                 + number
@@ -134,9 +134,9 @@ class RegistryTest {
     }
 
     @Test
-    void anAnswerThatIsLostIsNoSecondVersion() {
+    void aLostResponseCreatesNoSecondVersion() {
         register(one, "orders-value", "\"int\"");
-        cluster.loseNextAnswers(1);
+        cluster.loseNextResponses(1);
 
         RegisteredSchema schema = register(one, "orders-value", "\"long\"");
 
@@ -145,25 +145,25 @@ class RegistryTest {
     }
 
     @Test
-    void aDeletionWhoseAnswerIsLostIsNotRefusedAsRepeated() {
+    void aDeletionWhoseResponseIsLostIsNotRejectedAsRepeated() {
         register(one, "orders-value", "\"int\"");
-        cluster.loseNextAnswers(1);
+        cluster.loseNextResponses(1);
 
         assertThat(one.registry().change(Deletions.subject("orders-value", false)))
                 .containsExactly(1);
     }
 
     @Test
-    void aRefusalNeedsNoTopic() {
+    void aRejectedChangeDoesNotCreateTheTopic() {
         assertThatThrownBy(() -> one.registry().change(Deletions.subject("nothing", false)))
-                .isInstanceOf(Refusal.class)
+                .isInstanceOf(RegistryException.class)
                 .hasMessage("Subject 'nothing' not found.");
 
         assertThat(cluster.image().topic("_schemas")).isNull();
     }
 
     @Test
-    void aRegistryThatBeginsReadsWhatIsThere() {
+    void aNewRegistryLoadsTheExistingSchemas() {
         register(one, "orders-value", "\"int\"");
         register(one, "orders-key", "\"string\"");
 
@@ -174,7 +174,7 @@ class RegistryTest {
     }
 
     @Test
-    void anIdThatWasDeletedForGoodNeverComesBackWithAnotherSchema() {
+    void aPermanentlyDeletedIdIsNeverReusedForAnotherSchema() {
         register(one, "kept", "\"int\"");
         register(one, "gone", "\"long\"");
         one.registry().change(Deletions.subject("gone", false));
@@ -188,7 +188,7 @@ class RegistryTest {
     }
 
     @Test
-    void aDeletedTopicTakesTheSchemasWithIt() {
+    void deletingTheTopicDeletesTheSchemas() {
         register(one, "orders-value", "\"int\"");
 
         cluster.deleteTopic("_schemas").join();
@@ -198,8 +198,8 @@ class RegistryTest {
     }
 
     @Test
-    void aLogThatCannotBeReadIsReadAgain() {
-        cluster.refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
+    void aFailedReadOfTheLogIsRetried() {
+        cluster.rejectNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
         register(one, "orders-value", "\"int\"");
 
         assertThat(other.registry().current().hasSubject("orders-value")).isTrue();
@@ -215,11 +215,11 @@ class RegistryTest {
         var schemas = new RegistrySchemas(one.registry(), one.parsing());
 
         assertThat(schemas.latest("orders-value"))
-                .isEqualTo(Answer.of(Optional.of(schemas.byId(shared.id()))));
+                .isEqualTo(CallResult.of(Optional.of(schemas.byId(shared.id()))));
         assertThat(schemas.register("orders-value", SchemaType.AVRO, "\"int\""))
-                .isInstanceOf(Answer.Given.class);
+                .isInstanceOf(CallResult.Success.class);
         assertThat(schemas.register("orders-value", SchemaType.AVRO, "\"long\""))
-                .isInstanceOf(Answer.Refused.class);
+                .isInstanceOf(CallResult.Failure.class);
     }
 
     @Test
@@ -233,14 +233,15 @@ class RegistryTest {
                             subject.charAt(0),
                             SchemaType.AVRO,
                             "\"Money\"",
-                            List.of(new Reference("Money", "money", -1)),
+                            List.of(new SchemaReference("Money", "money", -1)),
                             null,
                             null,
                             false,
                             0);
             one.registry()
                     .change((_, _) ->
-                            new Change.Decision<>(List.of(new SchemaWritten(stored)), true));
+                            new RegistryChange.Decision<>(
+                                    List.of(new SchemaWritten(stored)), true));
         }
         assertThat(other.registry().current().withPinsToRecord()).hasSize(2);
 
@@ -248,7 +249,8 @@ class RegistryTest {
 
         await().until(() -> other.registry().current().withPinsToRecord().isEmpty());
         assertThat(other.registry().current().latest("b").references())
-                .containsExactly(new Reference("Money", "money", 1, Reference.Pin.RECORDED));
+                .containsExactly(
+                        new SchemaReference("Money", "money", 1, SchemaReference.Pin.RECORDED));
     }
 
     @Test
@@ -285,14 +287,15 @@ class RegistryTest {
                 new SchemaRequest(
                         list.formatted("\"Money\""),
                         SchemaType.AVRO,
-                        List.of(new Reference("Money", "money", 1)),
+                        List.of(new SchemaReference("Money", "money", 1)),
                         null,
                         null,
                         null,
                         null);
         Subject subject = Subject.parse("sums");
         RegisteredSchema stored =
-                one.registry().change(new Registration(one.parsing(), subject, request, false));
+                one.registry()
+                        .change(new SchemaRegistration(one.parsing(), subject, request, false));
 
         assertThat(register(one, "sums", list.formatted(money))).isEqualTo(stored);
         assertThat(

@@ -6,14 +6,14 @@ import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.schema.Mode;
-import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.SchemaReference;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import io.taffrail.schema.rules.Deletions;
-import io.taffrail.schema.rules.Refusal;
-import io.taffrail.schema.rules.Registration;
+import io.taffrail.schema.rules.RegistryException;
+import io.taffrail.schema.rules.SchemaRegistration;
 import io.taffrail.schema.rules.SchemaRequest;
 import io.taffrail.schema.rules.Scope;
 import io.taffrail.schema.rules.SettingChanges;
@@ -87,7 +87,7 @@ class SchemaIdModelTest {
         for (int step = 0; step < 200; step++) {
             try {
                 step();
-            } catch (Refusal e) {
+            } catch (RegistryException e) {
                 assertThat(e.code()).as(e.getMessage()).isLessThan(500_00);
             }
             records.removeIf(record -> !ids.containsValue(record.id()));
@@ -167,7 +167,7 @@ class SchemaIdModelTest {
         }
     }
 
-    /** All orders of the fields are compatible, and each stores a value as other bytes. */
+    /** All field orders are compatible, and each encodes a value differently. */
     private void register(Gateway gateway, int type, String subject) throws Exception {
         List<String> fields =
                 new ArrayList<>(
@@ -176,12 +176,12 @@ class SchemaIdModelTest {
                                 "{'name':'b','type':'int'}",
                                 "{'name':'c','type':'int'}"));
         Collections.shuffle(fields, random);
-        List<Reference> references = List.of();
+        List<SchemaReference> references = List.of();
         if (type > 0) {
             fields.add("{'name':'part','type':'%s'}".formatted(TYPES.get(type - 1)));
             references =
                     List.of(
-                            new Reference(
+                            new SchemaReference(
                                     TYPES.get(type - 1),
                                     subject(type - 1),
                                     random.nextBoolean() ? -1 : 1 + random.nextInt(2)));
@@ -203,12 +203,12 @@ class SchemaIdModelTest {
                         isImport ? 1 + random.nextInt(4) : null);
         RegisteredSchema schema =
                 registry.change(
-                        new Registration(
+                        new SchemaRegistration(
                                 gateway.memory().parsing(),
                                 Subject.parse(subject),
                                 request,
                                 false));
-        // A soft-deleted version gives way to a new one with its id.
+        // A new version with the same id replaces a soft-deleted one.
         ids.entrySet()
                 .removeIf(each ->
                         each.getValue() == schema.id()

@@ -33,7 +33,7 @@ final class Columns {
      */
     Columns(
             Row header,
-            Layout layout,
+            CsvLayout layout,
             CsvOptions options,
             @Nullable FieldType keyType,
             FieldType valueType) {

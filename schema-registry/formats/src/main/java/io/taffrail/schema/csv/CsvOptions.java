@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The user's options for a CSV file. A null option is detected, or reported as ambiguous.
+ *
  * @param headerLine one-based
  * @param dateOrder {@code dmy} or {@code mdy}
  * @param padsRows whether a row may have fewer cells than the header

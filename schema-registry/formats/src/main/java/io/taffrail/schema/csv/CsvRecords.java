@@ -3,8 +3,8 @@ package io.taffrail.schema.csv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.schema.format.FieldType;
-import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.schema.format.SchemaViolation;
 import java.io.IOException;
 import java.io.PushbackReader;
 import java.io.Reader;
@@ -36,6 +36,7 @@ public final class CsvRecords {
 
     /**
      * The topic that receives the records.
+     *
      * @param keys null if keys have no schema
      * @param values null if values have no schema
      * @param rowCharsMax limits the memory that an unclosed quote can consume
@@ -77,8 +78,8 @@ public final class CsvRecords {
             throw new CsvException(
                     "The text looks like JSON, not like CSV. Send it without the CSV mode.");
         }
-        Layout layout =
-                Layout.detect(sample, options, cell -> known.contains(Field.normalize(cell)));
+        CsvLayout layout =
+                CsvLayout.detect(sample, options, cell -> known.contains(Field.normalize(cell)));
         this.rows = new Rows(source, layout.separator(), target.rowCharsMax());
         Row header = readHeader(layout, options);
         requireNames(header, options, known);
@@ -107,7 +108,7 @@ public final class CsvRecords {
         return length < start.length || wholeLines == 0 ? sample : sample.substring(0, wholeLines);
     }
 
-    private Row readHeader(Layout layout, CsvOptions options) {
+    private Row readHeader(CsvLayout layout, CsvOptions options) {
         Integer given = options.headerLine();
         long line = layout.header() != null ? layout.header().line() : given == null ? 1 : given;
         Row header = rows.next();
@@ -169,7 +170,7 @@ public final class CsvRecords {
                 schema.codec().encode(bytes, 0, bytes.length, 0);
             }
             return bytes;
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             throw new CsvException(
                     "The %s on line %d does not match the schema: %s."
                             .formatted(what, row.line(), e.getMessage()),

@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The cells of one row, without their quotes.
+ *
  * @param line the one-based line on which the row starts
  * @param quoted the indexes of the cells that had quotes
  */

@@ -18,9 +18,9 @@ final class AvroBasicTypes {
 
     static final class Null extends AvroType {
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
-            if (fit(json) == NOT) {
-                throw Unfit.at(json, expected());
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
+            if (fit(json) == NO_MATCH) {
+                throw ValueMismatch.at(json, expected());
             }
         }
 
@@ -31,7 +31,7 @@ final class AvroBasicTypes {
 
         @Override
         int fit(JsonParser json) {
-            return json.currentToken() == JsonToken.VALUE_NULL ? EXACTLY : NOT;
+            return json.currentToken() == JsonToken.VALUE_NULL ? EXACT_MATCH : NO_MATCH;
         }
 
         @Override
@@ -42,18 +42,18 @@ final class AvroBasicTypes {
 
     static final class Bool extends AvroType {
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
-            if (fit(json) == NOT) {
-                throw Unfit.at(json, expected());
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
+            if (fit(json) == NO_MATCH) {
+                throw ValueMismatch.at(json, expected());
             }
             out.writeByte(json.currentToken() == JsonToken.VALUE_TRUE ? 1 : 0);
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             byte value = in.readByte();
             if (value != 0 && value != 1) {
-                throw new Unfit("the byte " + value, AvroInput.SAME_SCHEMA);
+                throw new ValueMismatch("the byte " + value, AvroInput.SAME_SCHEMA);
             }
             json.writeBoolean(value == 1);
         }
@@ -61,7 +61,9 @@ final class AvroBasicTypes {
         @Override
         int fit(JsonParser json) {
             JsonToken token = json.currentToken();
-            return token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE ? EXACTLY : NOT;
+            return token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE
+                    ? EXACT_MATCH
+                    : NO_MATCH;
         }
 
         @Override
@@ -71,27 +73,27 @@ final class AvroBasicTypes {
     }
 
     /** An int or a long. They differ only in their range. */
-    static final class Whole extends AvroType {
+    static final class Integral extends AvroType {
 
         private final boolean isInt;
 
-        Whole(boolean isInt) {
+        Integral(boolean isInt) {
             this.isInt = isInt;
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
-            if (fit(json) == NOT) {
-                throw Unfit.at(json, expected());
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
+            if (fit(json) == NO_MATCH) {
+                throw ValueMismatch.at(json, expected());
             }
             out.writeLong(json.getLongValue());
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             long value = in.readLong();
             if (isInt && value != (int) value) {
-                throw new Unfit(Long.toString(value), AvroInput.SAME_SCHEMA);
+                throw new ValueMismatch(Long.toString(value), AvroInput.SAME_SCHEMA);
             }
             json.writeNumber(value);
         }
@@ -99,13 +101,13 @@ final class AvroBasicTypes {
         @Override
         int fit(JsonParser json) {
             if (json.currentToken() != JsonToken.VALUE_NUMBER_INT) {
-                return NOT;
+                return NO_MATCH;
             }
             NumberType size = json.getNumberType();
             if (isInt) {
-                return size == NumberType.INT ? EXACTLY - 1 : NOT;
+                return size == NumberType.INT ? EXACT_MATCH - 1 : NO_MATCH;
             }
-            return size == NumberType.BIG_INTEGER ? NOT : EXACTLY - 2;
+            return size == NumberType.BIG_INTEGER ? NO_MATCH : EXACT_MATCH - 2;
         }
 
         @Override
@@ -117,7 +119,7 @@ final class AvroBasicTypes {
     }
 
     /** A float or a double. */
-    static final class Fraction extends AvroType {
+    static final class FloatingPoint extends AvroType {
 
         /** Values that JSON numbers cannot represent, written as Avro's own encoders write them. */
         private static final Map<String, Double> NAMED =
@@ -128,24 +130,24 @@ final class AvroBasicTypes {
 
         private final boolean isFloat;
 
-        Fraction(boolean isFloat) {
+        FloatingPoint(boolean isFloat) {
             this.isFloat = isFloat;
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             Double named = null;
             if (json.currentToken() == JsonToken.VALUE_STRING) {
                 named = NAMED.get(json.getString());
             }
             if (named == null && !isNumber(json)) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             // A float is parsed directly, because rounding twice can give an adjacent value.
             double value =
                     named != null ? named : isFloat ? json.getFloatValue() : json.getDoubleValue();
             if (named == null && Double.isInfinite(value)) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             if (isFloat) {
                 out.writeFloat((float) value);
@@ -160,7 +162,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             if (isFloat) {
                 json.writeNumber(in.readFloat());
             } else {
@@ -172,10 +174,10 @@ final class AvroBasicTypes {
         int fit(JsonParser json) {
             int less = isFloat ? 1 : 0;
             return switch (json.currentToken()) {
-                case VALUE_NUMBER_FLOAT -> EXACTLY - 1 - less;
-                case VALUE_NUMBER_INT -> EXACTLY - 4 - less;
-                case VALUE_STRING -> NAMED.containsKey(json.getString()) ? BARELY : NOT;
-                default -> NOT;
+                case VALUE_NUMBER_FLOAT -> EXACT_MATCH - 1 - less;
+                case VALUE_NUMBER_INT -> EXACT_MATCH - 4 - less;
+                case VALUE_STRING -> NAMED.containsKey(json.getString()) ? WEAK_MATCH : NO_MATCH;
+                default -> NO_MATCH;
             };
         }
 
@@ -187,21 +189,21 @@ final class AvroBasicTypes {
 
     static final class Text extends AvroType {
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             if (json.currentToken() != JsonToken.VALUE_STRING) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             out.writeText(json);
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             in.readText(json);
         }
 
         @Override
         int fit(JsonParser json) {
-            return json.currentToken() == JsonToken.VALUE_STRING ? EXACTLY - 1 : NOT;
+            return json.currentToken() == JsonToken.VALUE_STRING ? EXACT_MATCH - 1 : NO_MATCH;
         }
 
         @Override
@@ -225,9 +227,9 @@ final class AvroBasicTypes {
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
-            if (fit(json) == NOT) {
-                throw Unfit.at(json, expected());
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
+            if (fit(json) == NO_MATCH) {
+                throw ValueMismatch.at(json, expected());
             }
             byte[] value = json.getString().getBytes(StandardCharsets.ISO_8859_1);
             if (length == ANY) {
@@ -238,7 +240,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             byte[] value = length == ANY ? in.readBytes() : in.readFixed(length);
             json.writeString(new String(value, StandardCharsets.ISO_8859_1));
         }
@@ -246,13 +248,13 @@ final class AvroBasicTypes {
         @Override
         int fit(JsonParser json) {
             if (json.currentToken() != JsonToken.VALUE_STRING) {
-                return NOT;
+                return NO_MATCH;
             }
             String text = json.getString();
             boolean isFitting =
                     (length == ANY || text.length() == length)
                             && text.chars().allMatch(c -> c <= 0xff);
-            return isFitting ? (length == ANY ? BARELY + 1 : BARELY + 2) : NOT;
+            return isFitting ? (length == ANY ? WEAK_MATCH + 1 : WEAK_MATCH + 2) : NO_MATCH;
         }
 
         @Override
@@ -277,19 +279,19 @@ final class AvroBasicTypes {
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             Integer position =
                     json.currentToken() == JsonToken.VALUE_STRING
                             ? positions.get(json.getString())
                             : null;
             if (position == null) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             out.writeLong(position);
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             json.writeString(symbols[in.readIndex(symbols.length, "symbol")]);
         }
 
@@ -297,13 +299,14 @@ final class AvroBasicTypes {
         int fit(JsonParser json) {
             return json.currentToken() == JsonToken.VALUE_STRING
                             && positions.containsKey(json.getString())
-                    ? EXACTLY
-                    : NOT;
+                    ? EXACT_MATCH
+                    : NO_MATCH;
         }
 
         @Override
         String expected() {
-            return Unfit.oneOf(Arrays.stream(symbols).map(SerializedString::getValue).toList());
+            return ValueMismatch.oneOf(
+                    Arrays.stream(symbols).map(SerializedString::getValue).toList());
         }
     }
 }

@@ -86,48 +86,48 @@ final class AvroCodec implements RecordCodec {
     }
 
     @Override
-    public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
+    public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws SchemaViolation {
         return encode(json, from, to, reservedBytes, Unions.PLAIN);
     }
 
     @Override
     public byte[] encode(byte[] json, int from, int to, int reservedBytes, Unions unions)
-            throws Misfit {
+            throws SchemaViolation {
         AvroType root = root(unions);
         AvroOutput out = new AvroOutput(json, from, to, reservedBytes);
         try (JsonParser parser =
                 JsonStreams.FACTORY.createParser(
                         ObjectReadContext.empty(), json, from, to - from)) {
             if (parser.nextToken() == null) {
-                throw new Misfit("", root.expected(), "missing");
+                throw new SchemaViolation("", root.expected(), "missing");
             }
             root.write(parser, out);
             if (parser.nextToken() != null) {
-                throw new Misfit("", "one record", "followed by more JSON");
+                throw new SchemaViolation("", "one record", "followed by more JSON");
             }
             return out.toBytes();
-        } catch (Unfit e) {
-            throw e.misfit();
+        } catch (ValueMismatch e) {
+            throw e.toViolation();
         } catch (JacksonException e) {
-            throw JsonStreams.misfit(e);
+            throw JsonStreams.violation(e);
         }
     }
 
     @Override
-    public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
+    public byte[] decode(byte[] record, int from, int to, Unions unions) throws SchemaViolation {
         JsonStreams.Output out = new JsonStreams.Output(to - from);
         AvroInput in = new AvroInput(record, from, to);
-        try (var turn = new LargeRecordTurn()) {
-            turn.takeFor(jsonBytesMax(to - from));
+        try (var turn = new LargeRecordLock()) {
+            turn.acquireFor(jsonBytesMax(to - from));
             try (JsonGenerator json = out.generator()) {
                 root(unions).read(in, json);
             }
             in.finish();
             return out.toByteArray();
-        } catch (Unfit e) {
-            throw e.misfit();
+        } catch (ValueMismatch e) {
+            throw e.toViolation();
         } catch (JacksonException e) {
-            throw new Misfit(e.getOriginalMessage());
+            throw new SchemaViolation(e.getOriginalMessage());
         }
     }
 
@@ -152,10 +152,10 @@ final class AvroCodec implements RecordCodec {
             return switch (schema.getType()) {
                 case NULL -> new AvroBasicTypes.Null();
                 case BOOLEAN -> new AvroBasicTypes.Bool();
-                case INT -> new AvroBasicTypes.Whole(true);
-                case LONG -> new AvroBasicTypes.Whole(false);
-                case FLOAT -> new AvroBasicTypes.Fraction(true);
-                case DOUBLE -> new AvroBasicTypes.Fraction(false);
+                case INT -> new AvroBasicTypes.Integral(true);
+                case LONG -> new AvroBasicTypes.Integral(false);
+                case FLOAT -> new AvroBasicTypes.FloatingPoint(true);
+                case DOUBLE -> new AvroBasicTypes.FloatingPoint(false);
                 case STRING -> new AvroBasicTypes.Text();
                 case BYTES -> new AvroBasicTypes.Octets(AvroBasicTypes.Octets.ANY);
                 case FIXED -> new AvroBasicTypes.Octets(schema.getFixedSize());
@@ -190,18 +190,18 @@ final class AvroCodec implements RecordCodec {
             if (known != null) {
                 return known;
             }
-            AvroRecord made = new AvroRecord(schema.getName());
-            records.put(schema.getFullName(), made);
-            List<AvroRecord.Member> members = new ArrayList<>();
+            AvroRecord compiled = new AvroRecord(schema.getName());
+            records.put(schema.getFullName(), compiled);
+            List<AvroRecord.Field> fields = new ArrayList<>();
             for (Schema.Field field : schema.getFields()) {
-                members.add(
-                        new AvroRecord.Member(
+                fields.add(
+                        new AvroRecord.Field(
                                 new SerializedString(field.name()),
                                 compile(field.schema()),
                                 whenMissing(field)));
             }
-            made.define(members);
-            return made;
+            compiled.define(fields);
+            return compiled;
         }
 
         /** The encoded default, or the encoded null for a nullable field without a default. */

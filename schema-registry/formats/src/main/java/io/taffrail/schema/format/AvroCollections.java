@@ -18,9 +18,9 @@ final class AvroCollections {
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             if (json.currentToken() != JsonToken.START_ARRAY) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             out.enter();
             int start = out.beginItems();
@@ -28,7 +28,7 @@ final class AvroCollections {
             while (json.nextToken() != JsonToken.END_ARRAY) {
                 try {
                     type.write(json, out);
-                } catch (Unfit e) {
+                } catch (ValueMismatch e) {
                     throw e.within(items);
                 }
                 items++;
@@ -38,7 +38,7 @@ final class AvroCollections {
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             in.enter();
             json.writeStartArray();
             int index = 0;
@@ -47,8 +47,8 @@ final class AvroCollections {
                     int start = in.position();
                     try {
                         type.read(in, json);
-                        in.haveReadItem(start);
-                    } catch (Unfit e) {
+                        in.onItemRead(start);
+                    } catch (ValueMismatch e) {
                         throw e.within(index);
                     }
                     index++;
@@ -60,7 +60,7 @@ final class AvroCollections {
 
         @Override
         int fit(JsonParser json) {
-            return json.currentToken() == JsonToken.START_ARRAY ? EXACTLY : NOT;
+            return json.currentToken() == JsonToken.START_ARRAY ? EXACT_MATCH : NO_MATCH;
         }
 
         @Override
@@ -70,7 +70,7 @@ final class AvroCollections {
     }
 
     /** A map: an object with arbitrary keys. */
-    static final class Entries extends AvroType.Membered {
+    static final class Entries extends AvroType.ObjectType {
 
         private final AvroType type;
 
@@ -79,16 +79,16 @@ final class AvroCollections {
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             if (json.currentToken() != JsonToken.START_OBJECT) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             json.nextToken();
-            writeMembers(json, out);
+            writeFields(json, out);
         }
 
         @Override
-        void writeMembers(JsonParser json, AvroOutput out) throws Unfit {
+        void writeFields(JsonParser json, AvroOutput out) throws ValueMismatch {
             out.enter();
             int start = out.beginItems();
             int entries = 0;
@@ -100,7 +100,7 @@ final class AvroCollections {
                 json.nextToken();
                 try {
                     type.write(json, out);
-                } catch (Unfit e) {
+                } catch (ValueMismatch e) {
                     throw e.within(name);
                 }
                 entries++;
@@ -110,7 +110,7 @@ final class AvroCollections {
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             in.enter();
             json.writeStartObject();
             for (long left = in.readItems(); left > 0; left = in.readItems()) {
@@ -119,7 +119,7 @@ final class AvroCollections {
                     json.writeName(name);
                     try {
                         type.read(in, json);
-                    } catch (Unfit e) {
+                    } catch (ValueMismatch e) {
                         throw e.within(name);
                     }
                 }
@@ -130,7 +130,7 @@ final class AvroCollections {
 
         @Override
         int fit(JsonParser json) {
-            return json.currentToken() == JsonToken.START_OBJECT ? EXACTLY : NOT;
+            return json.currentToken() == JsonToken.START_OBJECT ? EXACT_MATCH : NO_MATCH;
         }
 
         @Override

@@ -31,8 +31,8 @@ final class AvroInput {
         this.end = to;
     }
 
-    void enter() throws Unfit {
-        depth = Bounds.deeper(depth);
+    void enter() throws ValueMismatch {
+        depth = CodecLimits.deeper(depth);
     }
 
     void leave() {
@@ -43,14 +43,14 @@ final class AvroInput {
         return at;
     }
 
-    void finish() throws Unfit {
+    void finish() throws ValueMismatch {
         if (at != end) {
-            throw new Unfit("followed by " + (end - at) + " more bytes", SAME_SCHEMA);
+            throw new ValueMismatch("followed by " + (end - at) + " more bytes", SAME_SCHEMA);
         }
     }
 
     /** The remaining bytes, prefixed with their length. */
-    AvroInput withLength() throws Unfit {
+    AvroInput withLength() throws ValueMismatch {
         byte[] left = readFixed(end - at);
         byte[] all = new byte[left.length + VARINT_BYTES_MAX];
         int length = BinaryData.encodeLong(left.length, all, 0);
@@ -58,14 +58,14 @@ final class AvroInput {
         return new AvroInput(all, 0, length + left.length);
     }
 
-    byte readByte() throws Unfit {
+    byte readByte() throws ValueMismatch {
         if (at == end) {
-            throw new Unfit("truncated", "all bytes of the record");
+            throw new ValueMismatch("truncated", "all bytes of the record");
         }
         return bytes[at++];
     }
 
-    long readLong() throws Unfit {
+    long readLong() throws ValueMismatch {
         long raw = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = readByte();
@@ -74,46 +74,46 @@ final class AvroInput {
                 return (raw >>> 1) ^ -(raw & 1);
             }
         }
-        throw new Unfit("a number of more than 10 bytes", SAME_SCHEMA);
+        throw new ValueMismatch("a number of more than 10 bytes", SAME_SCHEMA);
     }
 
     /** Reads an index from 0 to the count, exclusive. */
-    int readIndex(int count, String of) throws Unfit {
+    int readIndex(int count, String of) throws ValueMismatch {
         long index = readLong();
         if (index < 0 || index >= count) {
-            throw new Unfit(of + " " + index + " of " + count, SAME_SCHEMA);
+            throw new ValueMismatch(of + " " + index + " of " + count, SAME_SCHEMA);
         }
         return (int) index;
     }
 
-    float readFloat() throws Unfit {
-        return little(Float.BYTES).getFloat();
+    float readFloat() throws ValueMismatch {
+        return littleEndian(Float.BYTES).getFloat();
     }
 
-    double readDouble() throws Unfit {
-        return little(Double.BYTES).getDouble();
+    double readDouble() throws ValueMismatch {
+        return littleEndian(Double.BYTES).getDouble();
     }
 
-    private ByteBuffer little(int length) throws Unfit {
+    private ByteBuffer littleEndian(int length) throws ValueMismatch {
         int start = skip(length);
         return ByteBuffer.wrap(bytes, start, length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    byte[] readFixed(int length) throws Unfit {
+    byte[] readFixed(int length) throws ValueMismatch {
         int start = skip(length);
         return Arrays.copyOfRange(bytes, start, start + length);
     }
 
-    byte[] readBytes() throws Unfit {
+    byte[] readBytes() throws ValueMismatch {
         return readFixed(readLength());
     }
 
-    String readText() throws Unfit {
+    String readText() throws ValueMismatch {
         int length = readLength();
         return new String(bytes, skip(length), length, StandardCharsets.UTF_8);
     }
 
-    void readText(JsonGenerator json) throws Unfit {
+    void readText(JsonGenerator json) throws ValueMismatch {
         int length = readLength();
         int start = skip(length);
         if (isAscii(start, length)) {
@@ -133,18 +133,18 @@ final class AvroInput {
         return true;
     }
 
-    private int readLength() throws Unfit {
+    private int readLength() throws ValueMismatch {
         long length = readLong();
         if (length < 0 || length > end - at) {
-            throw new Unfit(
+            throw new ValueMismatch(
                     "of " + length + " bytes, and " + (end - at) + " are left", SAME_SCHEMA);
         }
         return (int) length;
     }
 
-    private int skip(int length) throws Unfit {
+    private int skip(int length) throws ValueMismatch {
         if (length > end - at) {
-            throw new Unfit("truncated", "all bytes of the record");
+            throw new ValueMismatch("truncated", "all bytes of the record");
         }
         int start = at;
         at += length;
@@ -152,22 +152,23 @@ final class AvroInput {
     }
 
     /** The item count of the next block; 0 at the end. */
-    long readItems() throws Unfit {
+    long readItems() throws ValueMismatch {
         long items = readLong();
         if (items >= 0) {
             return items;
         }
         readLong();
         if (items == Long.MIN_VALUE) {
-            throw new Unfit("a block of " + items + " items", SAME_SCHEMA);
+            throw new ValueMismatch("a block of " + items + " items", SAME_SCHEMA);
         }
         return -items;
     }
 
     /** Counts the item that started at the position if it is zero-length. */
-    void haveReadItem(int start) throws Unfit {
+    void onItemRead(int start) throws ValueMismatch {
         if (at == start && ++emptyItems > EMPTY_ITEMS_MAX) {
-            throw new Unfit("over " + EMPTY_ITEMS_MAX + " items without bytes", SAME_SCHEMA);
+            throw new ValueMismatch(
+                    "over " + EMPTY_ITEMS_MAX + " items without bytes", SAME_SCHEMA);
         }
     }
 }

@@ -32,19 +32,19 @@ final class AvroLogicalTypes {
     static final class Time extends AvroType {
 
         /** Parses a text into the stored number. */
-        private interface Reading {
+        private interface Parser {
             long parse(String text);
         }
 
         private final boolean isInt;
         private final AvroType number;
-        private final Reading reading;
+        private final Parser parser;
         private final String example;
 
-        private Time(boolean isInt, Reading reading, String example) {
+        private Time(boolean isInt, Parser parser, String example) {
             this.isInt = isInt;
-            this.number = new AvroBasicTypes.Whole(isInt);
-            this.reading = reading;
+            this.number = new AvroBasicTypes.Integral(isInt);
+            this.parser = parser;
             this.example = example;
         }
 
@@ -107,7 +107,7 @@ final class AvroLogicalTypes {
                 return null;
             }
             try {
-                long value = reading.parse(json.getString());
+                long value = parser.parse(json.getString());
                 return isInt ? Math.toIntExact(value) : value;
             } catch (DateTimeException | ArithmeticException e) {
                 return null;
@@ -115,25 +115,25 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             Long parsed = parse(json);
             if (parsed != null) {
                 out.writeLong(parsed);
-            } else if (number.fit(json) != NOT) {
+            } else if (number.fit(json) != NO_MATCH) {
                 number.write(json, out);
             } else {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             number.read(in, json);
         }
 
         @Override
         int fit(JsonParser json) {
-            return parse(json) != null ? BARELY + 4 : number.fit(json);
+            return parse(json) != null ? WEAK_MATCH + 4 : number.fit(json);
         }
 
         @Override
@@ -166,13 +166,13 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             BigInteger digits = digits(json);
             if (digits == null) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             if (isAmbiguous(json)) {
-                throw Unfit.at(
+                throw ValueMismatch.at(
                         json,
                         "a JSON number without quotes, because this string could also be the bytes of "
                                 + new BigDecimal(digits, scale).toPlainString());
@@ -183,7 +183,7 @@ final class AvroLogicalTypes {
                 return;
             }
             if (value.length > length) {
-                throw Unfit.at(json, "a number that fits in " + length + " bytes");
+                throw ValueMismatch.at(json, "a number that fits in " + length + " bytes");
             }
             byte[] all = new byte[length];
             Arrays.fill(all, (byte) (digits.signum() < 0 ? -1 : 0));
@@ -247,7 +247,7 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             byte[] value =
                     length == AvroBasicTypes.Octets.ANY ? in.readBytes() : in.readFixed(length);
             if (isTagged) {
@@ -255,7 +255,8 @@ final class AvroLogicalTypes {
                 return;
             }
             if (value.length == 0 || value.length > DIGITS_MAX) {
-                throw new Unfit("a decimal of " + value.length + " bytes", AvroInput.SAME_SCHEMA);
+                throw new ValueMismatch(
+                        "a decimal of " + value.length + " bytes", AvroInput.SAME_SCHEMA);
             }
             BigDecimal number = new BigDecimal(new BigInteger(value), scale);
             json.writeNumber(scale <= DIGITS_MAX ? number.toPlainString() : number.toString());
@@ -264,12 +265,12 @@ final class AvroLogicalTypes {
         @Override
         int fit(JsonParser json) {
             if (digits(json) == null) {
-                return NOT;
+                return NO_MATCH;
             }
             return switch (json.currentToken()) {
-                case VALUE_NUMBER_FLOAT -> EXACTLY - 3;
-                case VALUE_NUMBER_INT -> EXACTLY - 6;
-                default -> BARELY + 3;
+                case VALUE_NUMBER_FLOAT -> EXACT_MATCH - 3;
+                case VALUE_NUMBER_INT -> EXACT_MATCH - 6;
+                default -> WEAK_MATCH + 3;
             };
         }
 
@@ -318,14 +319,14 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        void write(JsonParser json, AvroOutput out) throws Unfit {
+        void write(JsonParser json, AvroOutput out) throws ValueMismatch {
             if (isRaw(json)) {
                 out.write(json.getString().getBytes(StandardCharsets.ISO_8859_1), 0, BYTES);
                 return;
             }
             UUID value = parse(json);
             if (value == null) {
-                throw Unfit.at(json, expected());
+                throw ValueMismatch.at(json, expected());
             }
             if (isText) {
                 out.writeText(json);
@@ -339,7 +340,7 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        void read(AvroInput in, JsonGenerator json) throws Unfit {
+        void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
             if (isText) {
                 in.readText(json);
                 return;
@@ -354,11 +355,11 @@ final class AvroLogicalTypes {
 
         @Override
         int fit(JsonParser json) {
-            return isRaw(json) || parse(json) != null ? EXACTLY : NOT;
+            return isRaw(json) || parse(json) != null ? EXACT_MATCH : NO_MATCH;
         }
 
         private boolean isRaw(JsonParser json) {
-            return isTagged && !isText && RAW.fit(json) != NOT;
+            return isTagged && !isText && RAW.fit(json) != NO_MATCH;
         }
 
         @Override

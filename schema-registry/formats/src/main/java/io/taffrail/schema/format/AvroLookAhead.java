@@ -29,10 +29,10 @@ final class AvroLookAhead {
     }
 
     /** Nested unions each make their own passes, so they share one limit. */
-    void count(JsonParser finished) throws Unfit {
+    void count(JsonParser finished) throws ValueMismatch {
         bytesLeft -= finished.currentLocation().getByteOffset();
         if (bytesLeft < 0) {
-            throw new Unfit(
+            throw new ValueMismatch(
                     "an object that matches several types",
                     "the name of its type, as {\"type\": value}");
         }

@@ -64,9 +64,9 @@ final class AvroNormalForm {
         if (name.isString() && !TYPES.contains(name.stringValue()) && !object.has("name")) {
             return name;
         }
-        for (String member : List.of("type", "items", "values")) {
-            if (object.has(member)) {
-                object.set(member, bare(object.get(member)));
+        for (String field : List.of("type", "items", "values")) {
+            if (object.has(field)) {
+                object.set(field, bare(object.get(field)));
             }
         }
         object.path("fields").forEach(AvroNormalForm::bare);

@@ -39,49 +39,49 @@ final class AvroOutput {
     }
 
     /** Removes and returns the bytes from the position on. */
-    byte[] takeBack(int start) {
+    byte[] removeFrom(int start) {
         byte[] taken = Arrays.copyOfRange(bytes, start, size);
         size = start;
         return taken;
     }
 
-    void enter() throws Unfit {
-        depth = Bounds.deeper(depth);
+    void enter() throws ValueMismatch {
+        depth = CodecLimits.deeper(depth);
     }
 
     void leave() {
         depth--;
     }
 
-    void write(byte[] from, int start, int length) throws Unfit {
+    void write(byte[] from, int start, int length) throws ValueMismatch {
         reserve(length);
         System.arraycopy(from, start, bytes, size, length);
         size += length;
     }
 
-    void writeByte(int value) throws Unfit {
+    void writeByte(int value) throws ValueMismatch {
         reserve(1);
         bytes[size++] = (byte) value;
     }
 
     /** Also writes an int, which has the same encoding. */
-    void writeLong(long value) throws Unfit {
+    void writeLong(long value) throws ValueMismatch {
         reserve(VARINT_BYTES_MAX);
         size += BinaryData.encodeLong(value, bytes, size);
     }
 
-    void writeFloat(float value) throws Unfit {
+    void writeFloat(float value) throws ValueMismatch {
         reserve(Float.BYTES);
         size += BinaryData.encodeFloat(value, bytes, size);
     }
 
-    void writeDouble(double value) throws Unfit {
+    void writeDouble(double value) throws ValueMismatch {
         reserve(Double.BYTES);
         size += BinaryData.encodeDouble(value, bytes, size);
     }
 
     /** Writes the parser's current string, which is usually ASCII. */
-    void writeText(JsonParser text) throws Unfit {
+    void writeText(JsonParser text) throws ValueMismatch {
         char[] chars = text.getStringCharacters();
         int first = text.getStringOffset();
         int length = text.getStringLength();
@@ -99,24 +99,24 @@ final class AvroOutput {
         }
     }
 
-    void writeText(String text) throws Unfit {
-        writeBytes(Unfit.requireUnicode(text).getBytes(StandardCharsets.UTF_8));
+    void writeText(String text) throws ValueMismatch {
+        writeBytes(ValueMismatch.requireUnicode(text).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Writes the bytes with a length prefix. */
-    void writeBytes(byte[] value) throws Unfit {
+    void writeBytes(byte[] value) throws ValueMismatch {
         writeLong(value.length);
         write(value, 0, value.length);
     }
 
     /** Reserves space for an item count, which {@link #endItems} fills in. */
-    int beginItems() throws Unfit {
+    int beginItems() throws ValueMismatch {
         writeByte(0);
         return size - 1;
     }
 
     /** Writes all items as one block, as Avro's own writers do. */
-    void endItems(int start, int items) throws Unfit {
+    void endItems(int start, int items) throws ValueMismatch {
         if (items == 0) {
             return;
         }
@@ -136,14 +136,14 @@ final class AvroOutput {
         return lookAhead;
     }
 
-    private void reserve(int length) throws Unfit {
+    private void reserve(int length) throws ValueMismatch {
         if (bytes.length - size >= length) {
             return;
         }
-        int bytesMax = Bounds.RESULT_BYTES_MAX;
+        int bytesMax = CodecLimits.RESULT_BYTES_MAX;
         long needed = (long) size + length;
         if (needed > bytesMax) {
-            throw new Unfit(
+            throw new ValueMismatch(
                     "over " + bytesMax + " bytes with all defaults", "fewer items that need them");
         }
         bytes = Arrays.copyOf(bytes, (int) Math.min(bytesMax, Math.max(needed, 2L * size)));

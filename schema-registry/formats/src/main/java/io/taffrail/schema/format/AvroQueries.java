@@ -33,7 +33,9 @@ final class AvroQueries {
     }
 
     private void follow(Schema schema, int step, List<String> path) {
-        if (found.size() >= FieldQuery.COUNT_MAX || --visitsLeft < 0 || step > Bounds.DEPTH_MAX) {
+        if (found.size() >= FieldQuery.COUNT_MAX
+                || --visitsLeft < 0
+                || step > CodecLimits.DEPTH_MAX) {
             return;
         }
         if (schema.isUnion()) {

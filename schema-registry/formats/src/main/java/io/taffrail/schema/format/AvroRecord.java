@@ -14,17 +14,18 @@ import tools.jackson.core.util.Named;
  * A record. Fields are written in place while they arrive in schema order. From the first field
  * that is out of order, they are reordered at the end.
  */
-final class AvroRecord extends AvroType.Membered {
+final class AvroRecord extends AvroType.ObjectType {
 
     /**
      * A field of the schema.
+     *
      * @param whenMissing the bytes to write if the JSON omits the field, or null if it is required
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Member(SerializedString name, AvroType type, byte @Nullable [] whenMissing) {}
+    record Field(SerializedString name, AvroType type, byte @Nullable [] whenMissing) {}
 
     private final String name;
-    private Member[] members = {};
+    private Field[] fields = {};
     private PropertyNameMatcher names = matcher(List.of());
     private int required;
 
@@ -33,10 +34,10 @@ final class AvroRecord extends AvroType.Membered {
     }
 
     /** Called after construction, because the types of the fields may refer to this record. */
-    void define(List<Member> all) {
-        members = all.toArray(Member[]::new);
-        names = matcher(all.stream().map(member -> member.name().getValue()).toList());
-        required = (int) all.stream().filter(member -> member.whenMissing() == null).count();
+    void define(List<Field> all) {
+        fields = all.toArray(Field[]::new);
+        names = matcher(all.stream().map(field -> field.name().getValue()).toList());
+        required = (int) all.stream().filter(field -> field.whenMissing() == null).count();
     }
 
     static PropertyNameMatcher matcher(List<String> names) {
@@ -45,19 +46,19 @@ final class AvroRecord extends AvroType.Membered {
     }
 
     @Override
-    void write(JsonParser json, AvroOutput out) throws Unfit {
+    void write(JsonParser json, AvroOutput out) throws ValueMismatch {
         if (json.currentToken() != JsonToken.START_OBJECT) {
-            throw Unfit.at(json, expected());
+            throw ValueMismatch.at(json, expected());
         }
         write(json, out, json.nextNameMatch(names));
     }
 
     @Override
-    void writeMembers(JsonParser json, AvroOutput out) throws Unfit {
+    void writeFields(JsonParser json, AvroOutput out) throws ValueMismatch {
         write(json, out, json.currentNameMatch(names));
     }
 
-    private void write(JsonParser json, AvroOutput out, int first) throws Unfit {
+    private void write(JsonParser json, AvroOutput out, int first) throws ValueMismatch {
         out.enter();
         int next = 0;
         Unordered rest = null;
@@ -74,9 +75,9 @@ final class AvroRecord extends AvroType.Membered {
                 rest.begin(match, out);
             }
             try {
-                members[match].type.write(json, out);
-            } catch (Unfit e) {
-                throw e.within(members[match].name.getValue());
+                fields[match].type.write(json, out);
+            } catch (ValueMismatch e) {
+                throw e.within(fields[match].name.getValue());
             }
             if (rest == null) {
                 next++;
@@ -88,34 +89,35 @@ final class AvroRecord extends AvroType.Membered {
         if (rest != null) {
             rest.writeTo(out);
         } else {
-            for (; next < members.length; next++) {
-                writeMissing(members[next], out);
+            for (; next < fields.length; next++) {
+                writeMissing(fields[next], out);
             }
         }
         out.leave();
     }
 
-    private static void writeMissing(Member member, AvroOutput out) throws Unfit {
-        byte[] bytes = member.whenMissing;
+    private static void writeMissing(Field field, AvroOutput out) throws ValueMismatch {
+        byte[] bytes = field.whenMissing;
         if (bytes == null) {
-            throw new Unfit("missing", member.type.expected()).within(member.name.getValue());
+            throw new ValueMismatch("missing", field.type.expected()).within(field.name.getValue());
         }
         out.write(bytes, 0, bytes.length);
     }
 
-    private Unfit unknown(String member) {
+    private ValueMismatch unknown(String field) {
         String known =
-                Unfit.oneOf(Arrays.stream(members).map(each -> each.name.getValue()).toList());
-        return new Unfit(
+                ValueMismatch.oneOf(
+                        Arrays.stream(fields).map(each -> each.name.getValue()).toList());
+        return new ValueMismatch(
                         "unknown",
-                        members.length == 0 ? "no fields" : known + " (of record " + name + ")")
-                .within(member);
+                        fields.length == 0 ? "no fields" : known + " (of record " + name + ")")
+                .within(field);
     }
 
     /** The fields from the first out-of-order field on, in arrival order. */
     private final class Unordered {
 
-        private final int firstMember;
+        private final int firstField;
         private final int start;
 
         /** The start of each field, or 0 if it has not arrived. */
@@ -123,47 +125,47 @@ final class AvroRecord extends AvroType.Membered {
 
         private final int[] lengths;
 
-        Unordered(int firstMember, int start) {
-            this.firstMember = firstMember;
+        Unordered(int firstField, int start) {
+            this.firstField = firstField;
             this.start = start;
-            this.starts = new int[members.length];
-            this.lengths = new int[members.length];
+            this.starts = new int[fields.length];
+            this.lengths = new int[fields.length];
         }
 
-        void begin(int member, AvroOutput out) throws Unfit {
-            if (member < firstMember || starts[member] > 0) {
-                throw new Unfit("specified twice", "it once")
-                        .within(members[member].name.getValue());
+        void begin(int field, AvroOutput out) throws ValueMismatch {
+            if (field < firstField || starts[field] > 0) {
+                throw new ValueMismatch("specified twice", "it once")
+                        .within(fields[field].name.getValue());
             }
-            starts[member] = out.size() - start + 1;
+            starts[field] = out.size() - start + 1;
         }
 
-        void end(int member, AvroOutput out) {
-            lengths[member] = out.size() - start + 1 - starts[member];
+        void end(int field, AvroOutput out) {
+            lengths[field] = out.size() - start + 1 - starts[field];
         }
 
-        void writeTo(AvroOutput out) throws Unfit {
-            byte[] written = out.takeBack(start);
-            for (int i = firstMember; i < members.length; i++) {
+        void writeTo(AvroOutput out) throws ValueMismatch {
+            byte[] written = out.removeFrom(start);
+            for (int i = firstField; i < fields.length; i++) {
                 if (starts[i] > 0) {
                     out.write(written, starts[i] - 1, lengths[i]);
                 } else {
-                    writeMissing(members[i], out);
+                    writeMissing(fields[i], out);
                 }
             }
         }
     }
 
     @Override
-    void read(AvroInput in, JsonGenerator json) throws Unfit {
+    void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
         in.enter();
         json.writeStartObject();
-        for (Member member : members) {
-            json.writeName(member.name);
+        for (Field field : fields) {
+            json.writeName(field.name);
             try {
-                member.type.read(in, json);
-            } catch (Unfit e) {
-                throw e.within(member.name.getValue());
+                field.type.read(in, json);
+            } catch (ValueMismatch e) {
+                throw e.within(field.name.getValue());
             }
         }
         json.writeEndObject();
@@ -172,21 +174,21 @@ final class AvroRecord extends AvroType.Membered {
 
     @Override
     int fit(JsonParser json) {
-        return json.currentToken() == JsonToken.START_OBJECT ? EXACTLY : NOT;
+        return json.currentToken() == JsonToken.START_OBJECT ? EXACT_MATCH : NO_MATCH;
     }
 
     @Override
-    int fit(String member, JsonParser json) {
-        int match = names.matchName(member);
-        return match < 0 ? NOT : members[match].type.fit(json);
+    int fit(String field, JsonParser json) {
+        int match = names.matchName(field);
+        return match < 0 ? NO_MATCH : fields[match].type.fit(json);
     }
 
     int size() {
-        return members.length;
+        return fields.length;
     }
 
-    boolean has(String member) {
-        return names.matchName(member) >= 0;
+    boolean has(String field) {
+        return names.matchName(field) >= 0;
     }
 
     @Override
@@ -195,9 +197,9 @@ final class AvroRecord extends AvroType.Membered {
     }
 
     @Override
-    boolean isRequired(String member) {
-        int match = names.matchName(member);
-        return match >= 0 && members[match].whenMissing == null;
+    boolean isRequired(String field) {
+        int match = names.matchName(field);
+        return match >= 0 && fields[match].whenMissing == null;
     }
 
     @Override

@@ -25,6 +25,7 @@ final class AvroResolution {
 
     /**
      * Returns null if the reader cannot represent the data.
+     *
      * @param data must be valid, because Avro allocates any length that it declares
      * @param from the start of the data, in both the input and the result
      */

@@ -65,12 +65,12 @@ final class AvroSchema implements ParsedSchema {
     private static String explain(AvroRuntimeException e) {
         if (e.getCause() instanceof JsonProcessingException syntax) {
             JsonLocation at = syntax.getLocation();
-            String place =
+            String location =
                     at == null
                             ? ""
                             : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
             return "the schema is not valid JSON"
-                    + place
+                    + location
                     + ": "
                     + JsonStreams.reason(syntax.getOriginalMessage());
         }
@@ -111,10 +111,10 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> obstaclesToRead(ParsedSchema writer) {
+    public List<String> incompatibilitiesWith(ParsedSchema writer) {
         return writer instanceof AvroSchema other
-                ? AvroObstacles.between(schema, other.schema)
-                : SchemaParser.otherLanguage(this, writer);
+                ? AvroIncompatibilities.between(schema, other.schema)
+                : SchemaParser.typeMismatch(this, writer);
     }
 
     @Override

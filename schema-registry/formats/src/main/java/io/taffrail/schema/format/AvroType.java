@@ -7,22 +7,22 @@ import tools.jackson.core.JsonParser;
 abstract class AvroType {
 
     /** The result of {@link #fit} for a value that the type does not accept. */
-    static final int NOT = 0;
+    static final int NO_MATCH = 0;
 
     /** The type accepts the value, but another type would be a better match. */
-    static final int BARELY = 1;
+    static final int WEAK_MATCH = 1;
 
     /** The value is an exact match for the type. */
-    static final int EXACTLY = 9;
+    static final int EXACT_MATCH = 9;
 
     /** Writes the parser's current value, and leaves the parser at the value's last token. */
-    abstract void write(JsonParser json, AvroOutput out) throws Unfit;
+    abstract void write(JsonParser json, AvroOutput out) throws ValueMismatch;
 
-    abstract void read(AvroInput in, JsonGenerator json) throws Unfit;
+    abstract void read(AvroInput in, JsonGenerator json) throws ValueMismatch;
 
     /**
-     * How well the parser's current value matches, from {@link #NOT} to {@link #EXACTLY}. An object
-     * or an array is scored only by its first token.
+     * How well the parser's current value matches, from {@link #NO_MATCH} to {@link #EXACT_MATCH}.
+     * An object or an array is scored only by its first token.
      */
     abstract int fit(JsonParser json);
 
@@ -30,12 +30,12 @@ abstract class AvroType {
     abstract String expected();
 
     /** A type that is an object in JSON. */
-    abstract static class Membered extends AvroType {
+    abstract static class ObjectType extends AvroType {
 
         /**
          * Like {@link #write}, but the parser is at the first field name or the end of the object.
          */
-        abstract void writeMembers(JsonParser json, AvroOutput out) throws Unfit;
+        abstract void writeFields(JsonParser json, AvroOutput out) throws ValueMismatch;
 
         /** How well a field matches, given its name and the parser's current value. */
         abstract int fit(String name, JsonParser json);

@@ -129,7 +129,7 @@ record AvroTypes(TypeDescription description) {
             byte[] json =
                     new AvroCodec(list).decode(bytes.toByteArray(), 0, bytes.size(), Unions.PLAIN);
             return new String(json, 1, json.length - 2, StandardCharsets.UTF_8);
-        } catch (RuntimeException | IOException | Misfit | StackOverflowError e) {
+        } catch (RuntimeException | IOException | SchemaViolation | StackOverflowError e) {
             // Older registries accepted defaults that do not match their types.
             return "null";
         }

@@ -45,11 +45,11 @@ final class AvroUnion extends AvroType {
         int[] others = IntStream.range(0, types.size()).filter(i -> i != nullType).toArray();
         this.onlyType = others.length == 1 ? others[0] : NONE;
         this.objects =
-                Arrays.stream(others).filter(i -> types.get(i) instanceof Membered).toArray();
+                Arrays.stream(others).filter(i -> types.get(i) instanceof ObjectType).toArray();
     }
 
     @Override
-    void write(JsonParser json, AvroOutput out) throws Unfit {
+    void write(JsonParser json, AvroOutput out) throws ValueMismatch {
         JsonToken token = json.currentToken();
         if (token == JsonToken.START_OBJECT) {
             writeObject(json, out);
@@ -63,9 +63,9 @@ final class AvroUnion extends AvroType {
         types[type].write(json, out);
     }
 
-    private int best(JsonParser json) throws Unfit {
+    private int best(JsonParser json) throws ValueMismatch {
         int best = NONE;
-        int bestFit = NOT;
+        int bestFit = NO_MATCH;
         for (int i = 0; i < types.length; i++) {
             int fit = types[i].fit(json);
             if (fit > bestFit) {
@@ -74,12 +74,12 @@ final class AvroUnion extends AvroType {
             }
         }
         if (best == NONE) {
-            throw Unfit.at(json, expected());
+            throw ValueMismatch.at(json, expected());
         }
         return best;
     }
 
-    private void writeObject(JsonParser json, AvroOutput out) throws Unfit {
+    private void writeObject(JsonParser json, AvroOutput out) throws ValueMismatch {
         long start = json.currentTokenLocation().getByteOffset();
         int tag = json.nextNameMatch(tagNames);
         if (tag >= 0 && isTag(tag, start, out.lookAhead())) {
@@ -87,67 +87,71 @@ final class AvroUnion extends AvroType {
             out.writeLong(tag);
             types[tag].write(json, out);
             if (json.nextToken() != JsonToken.END_OBJECT) {
-                throw new Unfit("an object with more than the type " + tags[tag], "one type");
+                throw new ValueMismatch(
+                        "an object with more than the type " + tags[tag], "one type");
             }
             return;
         }
         if (objects.length == 0) {
-            throw Unfit.at(json, expected());
+            throw ValueMismatch.at(json, expected());
         }
         int type = objects.length == 1 ? objects[0] : bestObject(start, out.lookAhead());
         out.writeLong(type);
-        ((Membered) types[type]).writeMembers(json, out);
+        ((ObjectType) types[type]).writeFields(json, out);
     }
 
     /** Whether the first name in an object is a type name rather than a field name. */
-    private boolean isTag(int tag, long start, AvroLookAhead again) throws Unfit {
+    private boolean isTag(int tag, long start, AvroLookAhead lookAhead) throws ValueMismatch {
         String name = tags[tag].getValue();
         if (Arrays.stream(objects).noneMatch(i -> mayHave(types[i], name))) {
             return true;
         }
-        try (JsonParser ahead = again.at(start)) {
+        try (JsonParser ahead = lookAhead.at(start)) {
             ahead.nextToken();
             ahead.nextToken();
             ahead.nextToken();
-            boolean isFitting = types[tag].fit(ahead) > NOT;
+            boolean isFitting = types[tag].fit(ahead) > NO_MATCH;
             ahead.skipChildren();
             boolean isAlone = ahead.nextToken() == JsonToken.END_OBJECT;
-            again.count(ahead);
+            lookAhead.count(ahead);
             return isFitting && isAlone;
         }
     }
 
-    private static boolean mayHave(AvroType type, String member) {
-        return !(type instanceof AvroRecord record) || record.has(member);
+    private static boolean mayHave(AvroType type, String field) {
+        return !(type instanceof AvroRecord record) || record.has(field);
     }
 
     /**
      * Chooses among several records and a map, by the names of the fields and the kinds of their
      * values.
      */
-    private int bestObject(long start, AvroLookAhead again) throws Unfit {
-        boolean[] isOut = new boolean[objects.length];
+    private int bestObject(long start, AvroLookAhead lookAhead) throws ValueMismatch {
+        boolean[] isExcluded = new boolean[objects.length];
         int[] given = new int[objects.length];
         int fields = 0;
-        try (JsonParser ahead = again.at(start)) {
+        try (JsonParser ahead = lookAhead.at(start)) {
             ahead.nextToken();
             for (String name = ahead.nextName(); name != null; name = ahead.nextName()) {
                 ahead.nextToken();
                 fields++;
                 for (int i = 0; i < objects.length; i++) {
-                    Membered type = (Membered) types[objects[i]];
-                    isOut[i] |= type.fit(name, ahead) == NOT;
+                    ObjectType type = (ObjectType) types[objects[i]];
+                    isExcluded[i] |= type.fit(name, ahead) == NO_MATCH;
                     given[i] += type.isRequired(name) ? 1 : 0;
                 }
                 ahead.skipChildren();
             }
-            again.count(ahead);
+            lookAhead.count(ahead);
         }
         List<Integer> best = new ArrayList<>();
-        int bestFit = BARELY;
+        int bestFit = WEAK_MATCH;
         for (int i = 0; i < objects.length; i++) {
-            Membered type = (Membered) types[objects[i]];
-            int fit = isOut[i] || given[i] < type.required() ? NOT : fitOfShape(type, fields);
+            ObjectType type = (ObjectType) types[objects[i]];
+            int fit =
+                    isExcluded[i] || given[i] < type.required()
+                            ? NO_MATCH
+                            : fitOfShape(type, fields);
             if (fit > bestFit) {
                 best.clear();
                 bestFit = fit;
@@ -157,13 +161,13 @@ final class AvroUnion extends AvroType {
             }
         }
         if (best.isEmpty()) {
-            throw new Unfit("an object that matches none of the union's types", expected());
+            throw new ValueMismatch("an object that matches none of the union's types", expected());
         }
         if (best.size() > 1) {
             List<String> names = best.stream().map(type -> tags[type].getValue()).toList();
-            throw new Unfit(
+            throw new ValueMismatch(
                     "an object that matches several types",
-                    Unfit.oneOf(names)
+                    ValueMismatch.oneOf(names)
                             + " as its name, such as {\""
                             + names.getFirst()
                             + "\": {…}}");
@@ -174,17 +178,17 @@ final class AvroUnion extends AvroType {
     /**
      * Prefers a record with exactly those fields, then a record that needs defaults, then a map.
      */
-    private static int fitOfShape(Membered type, int fields) {
+    private static int fitOfShape(ObjectType type, int fields) {
         if (type instanceof AvroRecord record) {
-            return record.size() == fields ? EXACTLY : EXACTLY - 1;
+            return record.size() == fields ? EXACT_MATCH : EXACT_MATCH - 1;
         }
-        return BARELY;
+        return WEAK_MATCH;
     }
 
     @Override
-    void read(AvroInput in, JsonGenerator json) throws Unfit {
+    void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
         int type = in.readIndex(types.length, "type");
-        if (type == nullType || (!isTagged && isEvident(type))) {
+        if (type == nullType || (!isTagged && isUnambiguous(type))) {
             types[type].read(in, json);
         } else if (isTagged) {
             json.writeStartObject();
@@ -197,8 +201,8 @@ final class AvroUnion extends AvroType {
     }
 
     /** Whether no value of the type can be mistaken for another type, or for a tagged value. */
-    private boolean isEvident(int type) {
-        if (!(types[type] instanceof Membered)) {
+    private boolean isUnambiguous(int type) {
+        if (!(types[type] instanceof ObjectType)) {
             return types[type] instanceof AvroCollections.Items
                     || types.length - objects.length - (nullType == NONE ? 0 : 1) == 1;
         }
@@ -208,7 +212,7 @@ final class AvroUnion extends AvroType {
     }
 
     /** Names the type unless the bare value would be encoded with the same type. */
-    private void readChecked(int type, AvroInput in, JsonGenerator json) throws Unfit {
+    private void readChecked(int type, AvroInput in, JsonGenerator json) throws ValueMismatch {
         var scratch = JsonStreams.Output.forPart(json);
         try (JsonGenerator part = scratch.generator()) {
             types[type].read(in, part);
@@ -226,17 +230,17 @@ final class AvroUnion extends AvroType {
 
     /** The type that {@link #write} selects for a bare value, or {@link #NONE}. */
     private int choice(byte[] value) {
-        var again = new AvroLookAhead(value, 0, value.length);
-        try (JsonParser json = again.at(0)) {
+        var lookAhead = new AvroLookAhead(value, 0, value.length);
+        try (JsonParser json = lookAhead.at(0)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 return best(json);
             }
             int tag = json.nextNameMatch(tagNames);
-            if (tag >= 0 && isTag(tag, 0, again)) {
+            if (tag >= 0 && isTag(tag, 0, lookAhead)) {
                 return NONE;
             }
-            return objects.length == 1 ? objects[0] : bestObject(0, again);
-        } catch (Unfit | JacksonException e) {
+            return objects.length == 1 ? objects[0] : bestObject(0, lookAhead);
+        } catch (ValueMismatch | JacksonException e) {
             return NONE;
         }
     }
@@ -244,9 +248,9 @@ final class AvroUnion extends AvroType {
     @Override
     int fit(JsonParser json) {
         if (json.currentToken() == JsonToken.START_OBJECT) {
-            return EXACTLY;
+            return EXACT_MATCH;
         }
-        return Arrays.stream(types).mapToInt(type -> type.fit(json)).max().orElse(NOT);
+        return Arrays.stream(types).mapToInt(type -> type.fit(json)).max().orElse(NO_MATCH);
     }
 
     @Override

@@ -19,17 +19,17 @@ final class AvroWholeBytes extends AvroType {
     }
 
     @Override
-    void write(JsonParser json, AvroOutput out) throws Unfit {
+    void write(JsonParser json, AvroOutput out) throws ValueMismatch {
         int start = out.size();
         type.write(json, out);
-        byte[] written = out.takeBack(start);
+        byte[] written = out.removeFrom(start);
         AvroInput length = new AvroInput(written, 0, written.length);
         length.readLong();
         out.write(written, length.position(), written.length - length.position());
     }
 
     @Override
-    void read(AvroInput in, JsonGenerator json) throws Unfit {
+    void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
         type.read(in.withLength(), json);
     }
 

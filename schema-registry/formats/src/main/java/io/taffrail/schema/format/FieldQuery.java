@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One interpretation of a search condition under a schema.
+ *
  * @param path the field's path in the decoded JSON
  * @param operand a number in the field's unit, unless the kind is {@link Kind#TEXT}
  */

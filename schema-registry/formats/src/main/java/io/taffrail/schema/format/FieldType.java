@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 /**
  * The kinds of value that a schema accepts at one location, for untyped input. Only the codec
  * decides whether a value is valid.
+ *
  * @param kinds more than one for a union
  * @param isRequired whether a record must contain the field
  * @param isOpen whether an object may have fields that the schema does not list

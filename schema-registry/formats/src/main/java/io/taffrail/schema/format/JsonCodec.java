@@ -68,12 +68,12 @@ final class JsonCodec implements RecordCodec {
     }
 
     @Override
-    public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
-        try (var turn = new LargeRecordTurn()) {
-            turn.takeForTree(TreeSize.ofJson(json, from, to));
+    public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws SchemaViolation {
+        try (var turn = new LargeRecordLock()) {
+            turn.acquireForTree(TreeSize.ofJson(json, from, to));
             validate(RECORDS.readTree(json, from, to - from), to - from);
         } catch (JacksonException e) {
-            throw JsonStreams.misfit(e);
+            throw JsonStreams.violation(e);
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(reservedBytes + to - from);
         bytes.writeBytes(new byte[reservedBytes]);
@@ -82,17 +82,17 @@ final class JsonCodec implements RecordCodec {
     }
 
     @Override
-    public void validate(byte[] record, int from, int to) throws Misfit {
+    public void validate(byte[] record, int from, int to) throws SchemaViolation {
         encode(record, from, to, 0);
     }
 
-    private void validate(JsonNode record, int bytes) throws Misfit {
+    private void validate(JsonNode record, int bytes) throws SchemaViolation {
         if (record.isMissingNode()) {
-            throw new Misfit("", "JSON that matches the schema", "missing");
+            throw new SchemaViolation("", "JSON that matches the schema", "missing");
         }
-        List<String> faults = validator.faultsOf(record, bytes);
+        List<String> faults = validator.violationsOf(record, bytes);
         if (!faults.isEmpty()) {
-            throw new Misfit(JsonSchema.join(faults));
+            throw new SchemaViolation(JsonSchema.join(faults));
         }
     }
 
@@ -105,12 +105,12 @@ final class JsonCodec implements RecordCodec {
      * Does not validate, so that stored records stay readable even if they do not match the schema.
      */
     @Override
-    public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
+    public byte[] decode(byte[] record, int from, int to, Unions unions) throws SchemaViolation {
         JsonStreams.Output out = new JsonStreams.Output(to - from);
         try {
             JsonTrees.minimize(record, from, to, out);
         } catch (JacksonException e) {
-            throw JsonStreams.misfit(e);
+            throw JsonStreams.violation(e);
         }
         return out.toByteArray();
     }

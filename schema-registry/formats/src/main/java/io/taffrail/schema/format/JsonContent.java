@@ -36,7 +36,7 @@ final class JsonContent {
     private static final Schema NOTHING = FalseSchema.builder().build();
 
     /** The writer's and the reader's schema for the same location. */
-    record Part(String place, Schema writer, Schema reader) {}
+    record Part(String location, Schema writer, Schema reader) {}
 
     private JsonContent() {}
 
@@ -44,10 +44,10 @@ final class JsonContent {
         Properties before = new Properties(writer);
         Properties after = new Properties(reader);
         List<Part> parts = new ArrayList<>();
-        for (String name : either(writer.getPropertySchemas(), reader.getPropertySchemas())) {
+        for (String name : unionOfKeys(writer.getPropertySchemas(), reader.getPropertySchemas())) {
             parts.add(new Part("/properties/" + name, before.of(name), after.of(name)));
         }
-        for (String regex : either(before.patterns, after.patterns)) {
+        for (String regex : unionOfKeys(before.patterns, after.patterns)) {
             parts.add(
                     new Part(
                             "/patternProperties/" + regex,
@@ -55,7 +55,8 @@ final class JsonContent {
                             after.patterns.getOrDefault(regex, after.others)));
         }
         parts.add(new Part("/additionalProperties", before.others, after.others));
-        for (String name : either(writer.getSchemaDependencies(), reader.getSchemaDependencies())) {
+        for (String name :
+                unionOfKeys(writer.getSchemaDependencies(), reader.getSchemaDependencies())) {
             parts.add(
                     new Part(
                             "/dependencies/" + name,
@@ -103,7 +104,7 @@ final class JsonContent {
         }
     }
 
-    private static Set<String> either(Map<String, ?> some, Map<String, ?> others) {
+    private static Set<String> unionOfKeys(Map<String, ?> some, Map<String, ?> others) {
         Set<String> names = new LinkedHashSet<>(some.keySet());
         names.addAll(others.keySet());
         return names;
@@ -115,7 +116,7 @@ final class JsonContent {
 
     static List<Part> parts(ArraySchema writer, ArraySchema reader) {
         List<Part> parts = new ArrayList<>();
-        int places = Math.max(places(writer), places(reader));
+        int places = Math.max(tupleSize(writer), tupleSize(reader));
         for (int i = 0; i < places; i++) {
             parts.add(new Part("/items/" + i, item(writer, i), item(reader, i)));
         }
@@ -152,17 +153,17 @@ final class JsonContent {
     }
 
     /** The number of array positions that have their own schema. */
-    private static int places(ArraySchema array) {
+    private static int tupleSize(ArraySchema array) {
         List<Schema> places = array.getItemSchemas();
         return places == null ? 0 : places.size();
     }
 
-    private static Schema item(ArraySchema array, int place) {
+    private static Schema item(ArraySchema array, int index) {
         if (array.getAllItemSchema() != null) {
             return array.getAllItemSchema();
         }
-        if (place < places(array)) {
-            return array.getItemSchemas().get(place);
+        if (index < tupleSize(array)) {
+            return array.getItemSchemas().get(index);
         }
         Schema others = array.getSchemaOfAdditionalItems();
         if (others != null) {
@@ -192,7 +193,7 @@ final class JsonContent {
 
     /** A short description for error messages. */
     static String describe(Schema schema) {
-        return Unfit.cut(
+        return ValueMismatch.truncate(
                 switch (schema) {
                     case ObjectSchema _ -> "an object";
                     case ArraySchema _ -> "an array";

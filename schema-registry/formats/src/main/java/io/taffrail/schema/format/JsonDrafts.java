@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class JsonDrafts {
 
-    private static final Set<String> DESCRIPTIONS =
+    private static final Set<String> ANNOTATIONS =
             Set.of("format", "contentEncoding", "contentMediaType", "examples", "$comment");
 
     private static final Set<String> WITH_NAMED_SCHEMAS =
@@ -49,7 +49,7 @@ final class JsonDrafts {
                     "writeOnly");
 
     /** Keywords whose subschemas affect the unevaluated keywords, which draft 7 cannot express. */
-    private static final Set<String> SEEN_THROUGH =
+    private static final Set<String> IN_PLACE_APPLICATORS =
             Set.of("$ref", "allOf", "anyOf", "oneOf", "if", "dependentSchemas");
 
     private static final Map<String, String> NEW_NAMES =
@@ -89,7 +89,7 @@ final class JsonDrafts {
                 result.set(name, convert(value, isNewer));
             } else if (name.equals("pattern") && value.isString()) {
                 result.put(name, EcmaPatterns.forJava(value.asString()));
-            } else if (!DESCRIPTIONS.contains(name)) {
+            } else if (!ANNOTATIONS.contains(name)) {
                 result.set(name, value);
             }
         });
@@ -119,7 +119,7 @@ final class JsonDrafts {
             }
         });
         ContainsCount.moveIntoContains(result);
-        boolean isPlain = SEEN_THROUGH.stream().noneMatch(schema::has);
+        boolean isPlain = IN_PLACE_APPLICATORS.stream().noneMatch(schema::has);
         addIfAbsent(result, "additionalProperties", schema.get("unevaluatedProperties"), isPlain);
         addIfAbsent(result, "additionalItems", schema.get("unevaluatedItems"), isPlain);
         return withRulesBesideReference(result);

@@ -15,6 +15,7 @@ import org.apache.avro.Schema;
 /**
  * An approximate upper bound on the JSON size of a schema's records. Names and default values are
  * not stored, so one byte can expand to a long text.
+ *
  * @param fixedBytes the text that needs no stored byte
  * @param perByte 0 if the type stores nothing
  */
@@ -27,12 +28,12 @@ record JsonGrowth(long fixedBytes, long perByte) {
     private static final int PUNCTUATION_BYTES = 5;
 
     JsonGrowth {
-        fixedBytes = Math.min(fixedBytes, Bounds.RESULT_BYTES_MAX);
-        perByte = Math.min(perByte, Bounds.RESULT_BYTES_MAX);
+        fixedBytes = Math.min(fixedBytes, CodecLimits.RESULT_BYTES_MAX);
+        perByte = Math.min(perByte, CodecLimits.RESULT_BYTES_MAX);
     }
 
     long bytesFor(int recordBytes) {
-        return Math.min(Bounds.RESULT_BYTES_MAX, fixedBytes + perByte * recordBytes);
+        return Math.min(CodecLimits.RESULT_BYTES_MAX, fixedBytes + perByte * recordBytes);
     }
 
     static JsonGrowth of(Schema schema) {
@@ -50,15 +51,18 @@ record JsonGrowth(long fixedBytes, long perByte) {
                 JsonGrowth item = of(schema.getElementType(), records);
                 // Items that store nothing need only their count.
                 yield new JsonGrowth(
-                        0, item.perByte == 0 ? Bounds.RESULT_BYTES_MAX : item.behind(""));
+                        0,
+                        item.perByte == 0 ? CodecLimits.RESULT_BYTES_MAX : item.bytesWithName(""));
             }
             case MAP ->
-                    new JsonGrowth(0, VALUE_BYTES + of(schema.getValueType(), records).behind(""));
+                    new JsonGrowth(
+                            0, VALUE_BYTES + of(schema.getValueType(), records).bytesWithName(""));
             case UNION ->
                     new JsonGrowth(
                             0,
                             schema.getTypes().stream()
-                                    .mapToLong(type -> of(type, records).behind(type.getFullName()))
+                                    .mapToLong(type ->
+                                            of(type, records).bytesWithName(type.getFullName()))
                                     .max()
                                     .orElse(VALUE_BYTES));
             case ENUM -> new JsonGrowth(0, VALUE_BYTES + longest(schema.getEnumSymbols()));
@@ -82,9 +86,9 @@ record JsonGrowth(long fixedBytes, long perByte) {
         for (Schema.Field field : schema.getFields()) {
             JsonGrowth type = of(field.schema(), records);
             if (type.perByte == 0) {
-                fixed += type.behind(field.name());
+                fixed += type.bytesWithName(field.name());
             } else {
-                perByte = Math.max(perByte, type.behind(field.name()));
+                perByte = Math.max(perByte, type.bytesWithName(field.name()));
             }
         }
         var growth = new JsonGrowth(fixed, perByte == 0 ? 0 : perByte + fixed);
@@ -93,7 +97,7 @@ record JsonGrowth(long fixedBytes, long perByte) {
     }
 
     /** The JSON size for the first byte of a value, including its name. */
-    private long behind(String name) {
+    private long bytesWithName(String name) {
         return name.length() + PUNCTUATION_BYTES + fixedBytes + perByte;
     }
 

@@ -10,6 +10,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The schemas that a JSON Schema may refer to. Nothing else is ever loaded.
+ *
  * @param base the schema's id, against which libraries resolve its references; may be empty
  */
 record JsonReferences(List<NamedText> schemas, String base) {

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 /** A JSON Schema of any draft from 4 to 2020-12. Without {@code $schema}, it is draft 7. */
 final class JsonSchema implements ParsedSchema {
 
-    private static final int FAULTS_SHOWN_MAX = 3;
+    private static final int VIOLATIONS_SHOWN_MAX = 3;
 
     private final SchemaSource source;
     private final JsonNode tree;
@@ -31,17 +31,17 @@ final class JsonSchema implements ParsedSchema {
         if (!tree.isObject() && !tree.isBoolean()) {
             throw new InvalidSchema("the schema must be a JSON object, true or false");
         }
-        List<String> faults = isNew ? JsonValidator.faultsOf(tree) : List.of();
-        if (!faults.isEmpty()) {
-            throw new InvalidSchema(join(faults));
+        List<String> violations = isNew ? JsonValidator.violationsOf(tree) : List.of();
+        if (!violations.isEmpty()) {
+            throw new InvalidSchema(join(violations));
         }
         JsonReferences references = JsonReferences.resolvedIn(tree, source.references());
         return new JsonSchema(source, tree, JsonValidator.of(tree, references));
     }
 
-    static String join(List<String> faults) {
-        return faults.stream().limit(FAULTS_SHOWN_MAX).collect(Collectors.joining("; "))
-                + (faults.size() > FAULTS_SHOWN_MAX ? "; …" : "");
+    static String join(List<String> violations) {
+        return violations.stream().limit(VIOLATIONS_SHOWN_MAX).collect(Collectors.joining("; "))
+                + (violations.size() > VIOLATIONS_SHOWN_MAX ? "; …" : "");
     }
 
     JsonFieldTypes root() {
@@ -73,12 +73,12 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> obstaclesToRead(ParsedSchema writer) {
+    public List<String> incompatibilitiesWith(ParsedSchema writer) {
         if (!(writer instanceof JsonSchema other)) {
-            return SchemaParser.otherLanguage(this, writer);
+            return SchemaParser.typeMismatch(this, writer);
         }
         try {
-            return new JsonObstacles().between(model(), other.model());
+            return new JsonIncompatibilities().between(model(), other.model());
         } catch (InvalidSchema | SafePattern.TooSlow e) {
             return List.of("the schemas cannot be compared: " + e.getMessage());
         }

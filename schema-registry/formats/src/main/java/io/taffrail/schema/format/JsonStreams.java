@@ -22,19 +22,19 @@ final class JsonStreams {
                     .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
-                                    .maxNestingDepth(Bounds.JSON_DEPTH_MAX)
+                                    .maxNestingDepth(CodecLimits.JSON_DEPTH_MAX)
                                     .build())
                     .streamWriteConstraints(
                             StreamWriteConstraints.builder()
-                                    .maxNestingDepth(Bounds.JSON_DEPTH_MAX)
+                                    .maxNestingDepth(CodecLimits.JSON_DEPTH_MAX)
                                     .build())
                     .build();
 
     private JsonStreams() {}
 
-    static Misfit misfit(JacksonException e) {
-        return new Misfit(
-                "the record is not valid JSON" + place(e) + reason(e.getOriginalMessage()));
+    static SchemaViolation violation(JacksonException e) {
+        return new SchemaViolation(
+                "the record is not valid JSON" + location(e) + reason(e.getOriginalMessage()));
     }
 
     /** The parser's message, without its own description of where the object started. */
@@ -44,7 +44,7 @@ final class JsonStreams {
     }
 
     /** The location of a syntax error, for messages. */
-    static String place(JacksonException e) {
+    static String location(JacksonException e) {
         TokenStreamLocation at = e.getLocation();
         return at == null || at.getLineNr() < 1
                 ? ": "
@@ -60,7 +60,7 @@ final class JsonStreams {
          * @param givenBytes the size of the record
          */
         Output(int givenBytes) {
-            this(2 * Math.min(givenBytes, 1 << 20) + 64, Bounds.RESULT_BYTES_MAX);
+            this(2 * Math.min(givenBytes, 1 << 20) + 64, CodecLimits.RESULT_BYTES_MAX);
         }
 
         private Output(int capacity, long bytesMax) {
@@ -100,7 +100,7 @@ final class JsonStreams {
             if (count + (long) length > bytesMax) {
                 throw new StreamConstraintsException(
                         "the record exceeds "
-                                + Bounds.RESULT_BYTES_MAX
+                                + CodecLimits.RESULT_BYTES_MAX
                                 + " bytes as JSON: read it as bytes, or increase TAFFRAIL_HEAP");
             }
             super.write(from, start, length);

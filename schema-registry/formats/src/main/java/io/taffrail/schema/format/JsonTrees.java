@@ -32,7 +32,7 @@ final class JsonTrees {
         } catch (JacksonException e) {
             throw new InvalidSchema(
                     "the schema is not valid JSON"
-                            + JsonStreams.place(e)
+                            + JsonStreams.location(e)
                             + JsonStreams.reason(e.getOriginalMessage()));
         }
     }
@@ -69,10 +69,10 @@ final class JsonTrees {
             return all;
         }
         if (value instanceof ObjectNode object) {
-            var members = new TreeMap<String, JsonNode>();
-            object.forEachEntry(members::put);
+            var fields = new TreeMap<String, JsonNode>();
+            object.forEachEntry(fields::put);
             ObjectNode all = MAPPER.createObjectNode();
-            members.forEach((name, member) -> all.set(name, sorted(member)));
+            fields.forEach((name, field) -> all.set(name, sorted(field)));
             return all;
         }
         return value;

@@ -27,7 +27,7 @@ final class JsonValidator {
 
     private static final String DIALECT = "$schema";
     private static final int DEPTH_MAX = 500;
-    private static final int STEPS_AT_LEAST = 100_000;
+    private static final int STEPS_MIN = 100_000;
     private static final int STEPS_PER_BYTE = 50;
 
     /** The library would evaluate regular expressions without a time limit. */
@@ -62,9 +62,9 @@ final class JsonValidator {
 
     static JsonValidator of(JsonNode schema, JsonReferences references) throws InvalidSchema {
         try {
-            Schema made = registry(references).getSchema(withKnownDialect(schema));
-            made.initializeValidators();
-            return new JsonValidator(made);
+            Schema compiled = registry(references).getSchema(withKnownDialect(schema));
+            compiled.initializeValidators();
+            return new JsonValidator(compiled);
         } catch (SchemaException | IllegalArgumentException | IllegalStateException e) {
             throw new InvalidSchema(
                     e.getCause() instanceof FileNotFoundException unknown
@@ -80,7 +80,7 @@ final class JsonValidator {
                         registry.nodeReader(READER)
                                 .schemaLoader(loader ->
                                         loader.fetchRemoteResources(false)
-                                                .block(JsonValidator::isOfThisProgram)
+                                                .block(JsonValidator::isOnClassPath)
                                                 .resourceLoaders(
                                                         all -> all.resources(references::find)))
                                 .schemaRegistryConfig(
@@ -94,7 +94,7 @@ final class JsonValidator {
     }
 
     /** The library would load such URIs from the class path. */
-    private static boolean isOfThisProgram(com.networknt.schema.AbsoluteIri address) {
+    private static boolean isOnClassPath(com.networknt.schema.AbsoluteIri address) {
         String text = address.toString();
         return text.startsWith("classpath:") || text.startsWith("resource:");
     }
@@ -112,7 +112,7 @@ final class JsonValidator {
     }
 
     /** The schema's violations of its draft's meta-schema; empty if it is valid. */
-    static List<String> faultsOf(JsonNode schema) {
+    static List<String> violationsOf(JsonNode schema) {
         SpecificationVersion version =
                 SpecificationVersion.fromSchemaNode(schema).orElse(SpecificationVersion.DRAFT_7);
         return new FirstErrors(DRAFTS.getSchema(SchemaLocation.of(version.getDialectId())))
@@ -120,18 +120,18 @@ final class JsonValidator {
     }
 
     /** The value's violations, each with its location; empty if it is valid. */
-    List<String> faultsOf(JsonNode value, int bytes) throws Misfit {
+    List<String> violationsOf(JsonNode value, int bytes) throws SchemaViolation {
         try {
             var context = new FirstErrors(schema);
             context.executionConfig(config ->
                     config.maxEvaluationDepth(DEPTH_MAX)
-                            .maxEvaluationSteps(STEPS_AT_LEAST + (long) STEPS_PER_BYTE * bytes));
+                            .maxEvaluationSteps(STEPS_MIN + (long) STEPS_PER_BYTE * bytes));
             return context.validate(value);
         } catch (ValidationLimitExceededException e) {
-            throw new Misfit(
+            throw new SchemaViolation(
                     "the record takes too many steps to validate: send a smaller record, or simplify the schema");
         } catch (SchemaException | SafePattern.TooSlow | ArithmeticException e) {
-            throw new Misfit("the record cannot be validated: " + e.getMessage());
+            throw new SchemaViolation("the record cannot be validated: " + e.getMessage());
         }
     }
 
@@ -173,10 +173,12 @@ final class JsonValidator {
 
     private static String describe(Error error) {
         String path = String.valueOf(error.getInstanceLocation());
-        String place = path.startsWith("$.") ? path.substring(2) : path.substring(1);
+        String location = path.startsWith("$.") ? path.substring(2) : path.substring(1);
         JsonNode given = error.getInstanceNode();
         String value =
-                given == null || given.isContainer() ? "" : " is " + Unfit.cut(given.toString());
-        return (place.isEmpty() ? "the root" : place) + value + ": " + error.getMessage();
+                given == null || given.isContainer()
+                        ? ""
+                        : " is " + ValueMismatch.truncate(given.toString());
+        return (location.isEmpty() ? "the root" : location) + value + ": " + error.getMessage();
     }
 }

@@ -1,8 +1,8 @@
 package io.taffrail.schema.format;
 
-import io.taffrail.schema.RecordId;
+import io.taffrail.schema.SchemaIdPrefix;
 import io.taffrail.schema.SchemaType;
-import io.taffrail.schema.format.GivenData.Notation;
+import io.taffrail.schema.format.InputEncoder.Notation;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of a key schema, each of which encodes the same key as different bytes. Immutable.
+ *
  * @param versions oldest first, and not empty
  */
 public record KeySchemas(List<Version> versions) {
@@ -22,25 +23,27 @@ public record KeySchemas(List<Version> versions) {
         /** The key with the id as its prefix, or null if it does not match. */
         public byte @Nullable [] encode(byte[] given, Notation notation) {
             try {
-                byte[] key = new GivenData(schema).encode(given, notation, RecordId.SIZE_BYTES);
-                RecordId.put(key, id);
+                byte[] key =
+                        new InputEncoder(schema).encode(given, notation, SchemaIdPrefix.SIZE_BYTES);
+                SchemaIdPrefix.put(key, id);
                 return key;
-            } catch (Misfit e) {
+            } catch (SchemaViolation e) {
                 return null;
             }
         }
 
         private byte @Nullable [] decode(byte[] key) {
             try {
-                return schema.codec().decode(key, RecordId.SIZE_BYTES, key.length, Unions.PLAIN);
-            } catch (Misfit e) {
+                return schema.codec()
+                        .decode(key, SchemaIdPrefix.SIZE_BYTES, key.length, Unions.PLAIN);
+            } catch (SchemaViolation e) {
                 return null;
             }
         }
 
         private byte[] relabel(byte[] key) {
             byte[] copy = key.clone();
-            RecordId.put(copy, id);
+            SchemaIdPrefix.put(copy, id);
             return copy;
         }
     }
@@ -61,7 +64,8 @@ public record KeySchemas(List<Version> versions) {
         if (writer.schema() instanceof AvroSchema from
                 && reader.schema() instanceof AvroSchema to) {
             byte[] resolved =
-                    AvroResolution.convert(from.schema(), to.schema(), key, RecordId.SIZE_BYTES);
+                    AvroResolution.convert(
+                            from.schema(), to.schema(), key, SchemaIdPrefix.SIZE_BYTES);
             if (resolved != null) {
                 return reader.relabel(resolved);
             }
@@ -70,7 +74,9 @@ public record KeySchemas(List<Version> versions) {
         byte[] byNumber = byFieldNumber(writer, reader, key);
         // A different message index means that the file's messages were reordered.
         return byNumber == null
-                        || byName != null && byName[RecordId.SIZE_BYTES] != key[RecordId.SIZE_BYTES]
+                        || byName != null
+                                && byName[SchemaIdPrefix.SIZE_BYTES]
+                                        != key[SchemaIdPrefix.SIZE_BYTES]
                 ? byName
                 : byNumber;
     }
@@ -91,7 +97,7 @@ public record KeySchemas(List<Version> versions) {
     /** The probable encodings of a key under older versions. The caller must verify them. */
     public Stream<byte[]> guesses(byte[] latest) {
         Version writer = versions.getLast();
-        if (RecordId.of(latest, 0, latest.length) != writer.id()) {
+        if (SchemaIdPrefix.of(latest, 0, latest.length) != writer.id()) {
             return Stream.empty();
         }
         List<Version> older = versions.subList(0, versions.size() - 1);

@@ -16,7 +16,7 @@ public interface ParsedSchema {
     ParsedSchema normalized();
 
     /** Why this schema cannot read records written with the given schema; empty if it can. */
-    List<String> obstaclesToRead(ParsedSchema writer);
+    List<String> incompatibilitiesWith(ParsedSchema writer);
 
     /**
      * The text in another format of the schema type, such as {@code resolved}; null if unsupported.

@@ -70,25 +70,27 @@ final class ProtoCodec implements RecordCodec {
 
     /** The field {@code @type} selects the message type. Without it, the field names do. */
     @Override
-    public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
+    public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws SchemaViolation {
         if (messages.isEmpty()) {
-            throw new Misfit("the schema defines no message, so it cannot describe records");
+            throw new SchemaViolation(
+                    "the schema defines no message, so it cannot describe records");
         }
-        try (var turn = new LargeRecordTurn()) {
-            turn.takeForTree(TREES * TreeSize.ofJson(json, from, to));
+        try (var lock = new LargeRecordLock()) {
+            lock.acquireForTree(TREES * TreeSize.ofJson(json, from, to));
             DynamicMessage message = read(ProtoJson.parse(json, from, to));
             if (!message.isInitialized()) {
-                throw new Misfit("the record is missing " + message.getInitializationErrorString());
+                throw new SchemaViolation(
+                        "the record is missing " + message.getInitializationErrorString());
             }
             return bytes(message, reservedBytes);
-        } catch (Unfit e) {
-            throw e.misfit();
+        } catch (ValueMismatch e) {
+            throw e.toViolation();
         } catch (JacksonException e) {
-            throw JsonStreams.misfit(e);
+            throw JsonStreams.violation(e);
         }
     }
 
-    private DynamicMessage read(ProtoJson json) throws Unfit {
+    private DynamicMessage read(ProtoJson json) throws ValueMismatch {
         if (!(json instanceof ProtoJson.Fields(var fields))
                 || !ProtoReader.special(messages.getFirst()).isEmpty()) {
             return reader.read(messages.getFirst(), json, 0);
@@ -127,24 +129,24 @@ final class ProtoCodec implements RecordCodec {
     }
 
     @Override
-    public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
-        try (var turn = new LargeRecordTurn()) {
-            turn.takeFor(jsonBytesMax(to - from));
+    public byte[] decode(byte[] record, int from, int to, Unions unions) throws SchemaViolation {
+        try (var lock = new LargeRecordLock()) {
+            lock.acquireFor(jsonBytesMax(to - from));
             AvroInput indexes = new AvroInput(record, from, to);
             DynamicMessage message;
             try {
                 Descriptor type = type(indexes);
-                message = message(type, record, indexes.position(), to, turn);
-            } catch (Unfit e) {
-                message = withoutIndexes(record, from, to, turn, e.misfit());
+                message = message(type, record, indexes.position(), to, lock);
+            } catch (ValueMismatch e) {
+                message = withoutIndexes(record, from, to, lock, e.toViolation());
             }
             return withType(message, print(message, to - from));
         } catch (JacksonException e) {
-            throw new Misfit(e.getOriginalMessage());
+            throw new SchemaViolation(e.getOriginalMessage());
         } catch (IOException | IllegalArgumentException e) {
             // The printer throws IllegalArgumentException for values such as a Timestamp after the
             // year 9999.
-            throw new Misfit(String.valueOf(e.getMessage()));
+            throw new SchemaViolation(String.valueOf(e.getMessage()));
         }
     }
 
@@ -170,7 +172,7 @@ final class ProtoCodec implements RecordCodec {
     Descriptor typeOf(byte[] start) {
         try {
             return type(new AvroInput(start, 0, start.length));
-        } catch (Unfit e) {
+        } catch (ValueMismatch e) {
             return messages.getFirst();
         }
     }
@@ -203,32 +205,34 @@ final class ProtoCodec implements RecordCodec {
     }
 
     private DynamicMessage message(
-            Descriptor type, byte[] record, int from, int to, LargeRecordTurn turn) throws Misfit {
+            Descriptor type, byte[] record, int from, int to, LargeRecordLock lock)
+            throws SchemaViolation {
         try {
-            turn.takeForTree(TreeSize.ofProtobuf(type, registry, record, from, to));
+            lock.acquireForTree(TreeSize.ofProtobuf(type, registry, record, from, to));
             return DynamicMessage.parseFrom(
                     type, CodedInputStream.newInstance(record, from, to - from));
         } catch (InvalidProtocolBufferException e) {
-            throw new Misfit(
+            throw new SchemaViolation(
                     "the record is not a valid "
                             + type.getFullName()
                             + " message: "
                             + e.getMessage());
         } catch (IOException e) {
-            throw new Misfit(String.valueOf(e.getMessage()));
+            throw new SchemaViolation(String.valueOf(e.getMessage()));
         }
     }
 
     /** Some serializers, including that of kafkajs, write the first message without its indexes. */
     private DynamicMessage withoutIndexes(
-            byte[] record, int from, int to, LargeRecordTurn turn, Misfit otherwise) throws Misfit {
+            byte[] record, int from, int to, LargeRecordLock lock, SchemaViolation otherwise)
+            throws SchemaViolation {
         if (!messages.isEmpty()) {
             try {
-                DynamicMessage message = message(messages.getFirst(), record, from, to, turn);
+                DynamicMessage message = message(messages.getFirst(), record, from, to, lock);
                 if (message.getUnknownFields().asMap().isEmpty()) {
                     return message;
                 }
-            } catch (Misfit e) {
+            } catch (SchemaViolation e) {
                 // The error about the indexes is more helpful.
             }
         }
@@ -236,7 +240,7 @@ final class ProtoCodec implements RecordCodec {
     }
 
     /** Avro uses the same varint encoding. */
-    private Descriptor type(AvroInput indexes) throws Unfit {
+    private Descriptor type(AvroInput indexes) throws ValueMismatch {
         long depth = indexes.readLong();
         if (depth == 0 && !messages.isEmpty()) {
             return messages.getFirst();
@@ -247,7 +251,7 @@ final class ProtoCodec implements RecordCodec {
             type = choice.get(indexes.readIndex(choice.size(), "message"));
         }
         if (type == null) {
-            throw new Unfit("without a message", AvroInput.SAME_SCHEMA);
+            throw new ValueMismatch("without a message", AvroInput.SAME_SCHEMA);
         }
         return type;
     }

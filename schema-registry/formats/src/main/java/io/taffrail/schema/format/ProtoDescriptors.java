@@ -66,8 +66,8 @@ final class ProtoDescriptors {
         for (TypeElement type : file.getTypes()) {
             if (type instanceof MessageElement message) {
                 result.addMessageType(message(message));
-            } else if (type instanceof EnumElement choice) {
-                result.addEnumType(choice(choice));
+            } else if (type instanceof EnumElement enumType) {
+                result.addEnumType(enumType(enumType));
             }
         }
         for (ExtendElement extension : file.getExtendDeclarations()) {
@@ -89,8 +89,8 @@ final class ProtoDescriptors {
         for (TypeElement type : message.getNestedTypes()) {
             if (type instanceof MessageElement inner) {
                 result.addNestedType(message(inner));
-            } else if (type instanceof EnumElement choice) {
-                result.addEnumType(choice(choice));
+            } else if (type instanceof EnumElement enumType) {
+                result.addEnumType(enumType(enumType));
             }
         }
         addFields(message.getFields(), result);
@@ -254,10 +254,10 @@ final class ProtoDescriptors {
                 : new IntRange((Integer) value, (Integer) value);
     }
 
-    private EnumDescriptorProto choice(EnumElement choice) throws InvalidSchema {
+    private EnumDescriptorProto enumType(EnumElement enumType) throws InvalidSchema {
         EnumDescriptorProto.Builder result =
-                EnumDescriptorProto.newBuilder().setName(choice.getName());
-        for (EnumConstantElement constant : choice.getConstants()) {
+                EnumDescriptorProto.newBuilder().setName(enumType.getName());
+        for (EnumConstantElement constant : enumType.getConstants()) {
             EnumValueDescriptorProto.Builder value =
                     result.addValueBuilder()
                             .setName(constant.getName())
@@ -267,7 +267,7 @@ final class ProtoDescriptors {
                         options.read(EnumValueOptions.newBuilder(), constant.getOptions()));
             }
         }
-        for (ReservedElement reserved : choice.getReserveds()) {
+        for (ReservedElement reserved : enumType.getReserveds()) {
             for (Object value : reserved.getValues()) {
                 if (value instanceof String name) {
                     result.addReservedName(name);
@@ -279,8 +279,8 @@ final class ProtoDescriptors {
                 }
             }
         }
-        if (!choice.getOptions().isEmpty()) {
-            result.setOptions(options.read(EnumOptions.newBuilder(), choice.getOptions()));
+        if (!enumType.getOptions().isEmpty()) {
+            result.setOptions(options.read(EnumOptions.newBuilder(), enumType.getOptions()));
         }
         return result.build();
     }

@@ -100,10 +100,10 @@ final class ProtoElements {
     }
 
     private List<TypeElement> types(
-            List<DescriptorProto> messages, List<EnumDescriptorProto> choices) {
+            List<DescriptorProto> messages, List<EnumDescriptorProto> enums) {
         return Stream.<TypeElement>concat(
                         messages.stream().map(this::message),
-                        choices.stream().map(ProtoElements::choice))
+                        enums.stream().map(ProtoElements::enumType))
                 .toList();
     }
 
@@ -183,17 +183,17 @@ final class ProtoElements {
         };
     }
 
-    private static EnumElement choice(EnumDescriptorProto choice) {
+    private static EnumElement enumType(EnumDescriptorProto enumType) {
         List<ReservedElement> reserved = new ArrayList<>();
-        choice.getReservedRangeList()
+        enumType.getReservedRangeList()
                 .forEach(each -> reserved.add(reserved(each.getStart(), each.getEnd())));
-        choice.getReservedNameList().forEach(each -> reserved.add(reserved(each)));
+        enumType.getReservedNameList().forEach(each -> reserved.add(reserved(each)));
         return new EnumElement(
                 NOWHERE,
-                choice.getName(),
+                enumType.getName(),
                 "",
-                ProtoOptionElements.of(choice.getOptions()),
-                choice.getValueList().stream()
+                ProtoOptionElements.of(enumType.getOptions()),
+                enumType.getValueList().stream()
                         .map(each ->
                                 new EnumConstantElement(
                                         NOWHERE,

@@ -19,7 +19,7 @@ sealed interface ProtoJson {
     record Scalar(JsonToken token, String text) implements ProtoJson {}
 
     /** Reads exactly one value. */
-    static ProtoJson parse(byte[] json, int from, int to) throws Unfit {
+    static ProtoJson parse(byte[] json, int from, int to) throws ValueMismatch {
         try (JsonParser parser =
                 JsonStreams.FACTORY.createParser(
                         ObjectReadContext.empty(), json, from, to - from)) {
@@ -31,13 +31,13 @@ sealed interface ProtoJson {
         }
     }
 
-    private static ProtoJson read(JsonParser json) throws Unfit {
+    private static ProtoJson read(JsonParser json) throws ValueMismatch {
         if (json.currentToken() == JsonToken.START_OBJECT) {
             Map<String, ProtoJson> fields = new LinkedHashMap<>();
             for (String name = json.nextName(); name != null; name = json.nextName()) {
                 json.nextToken();
                 if (fields.put(name, read(json)) != null) {
-                    throw new Unfit("specified twice", "it once").within(name);
+                    throw new ValueMismatch("specified twice", "it once").within(name);
                 }
             }
             return new Fields(fields);
@@ -57,31 +57,31 @@ sealed interface ProtoJson {
     }
 
     /** The text of a string. */
-    default String string(String expected) throws Unfit {
+    default String string(String expected) throws ValueMismatch {
         if (this instanceof Scalar(JsonToken token, String text)
                 && token == JsonToken.VALUE_STRING) {
-            return Unfit.requireUnicode(text);
+            return ValueMismatch.requireUnicode(text);
         }
-        throw unfit(expected);
+        throw mismatch(expected);
     }
 
-    default Map<String, ProtoJson> fields(String expected) throws Unfit {
+    default Map<String, ProtoJson> fields(String expected) throws ValueMismatch {
         if (this instanceof Fields fields) {
             return fields.byName();
         }
-        throw unfit(expected);
+        throw mismatch(expected);
     }
 
-    default Unfit unfit(String expected) {
+    default ValueMismatch mismatch(String expected) {
         String given =
                 switch (this) {
                     case Fields _ -> "an object";
                     case Items _ -> "an array";
                     case Scalar(JsonToken token, String text) ->
                             token == JsonToken.VALUE_STRING
-                                    ? '"' + Unfit.cut(text) + '"'
-                                    : Unfit.cut(text);
+                                    ? '"' + ValueMismatch.truncate(text) + '"'
+                                    : ValueMismatch.truncate(text);
                 };
-        return new Unfit(given, expected);
+        return new ValueMismatch(given, expected);
     }
 }

@@ -53,12 +53,12 @@ final class ProtoMessages {
     }
 
     /** The type that an {@code @type} field specifies, with or without a URL prefix. */
-    Descriptor named(ProtoJson json) throws Unfit {
-        String expected = Unfit.oneOf(List.copyOf(byName.keySet()));
+    Descriptor named(ProtoJson json) throws ValueMismatch {
+        String expected = ValueMismatch.oneOf(List.copyOf(byName.keySet()));
         String name = json.string(expected);
         Descriptor type = byName.get(name.substring(name.lastIndexOf('/') + 1));
         if (type == null) {
-            throw json.unfit(expected).within(ProtoReader.TYPE);
+            throw json.mismatch(expected).within(ProtoReader.TYPE);
         }
         return type;
     }

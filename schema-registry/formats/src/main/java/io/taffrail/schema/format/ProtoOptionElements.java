@@ -44,17 +44,17 @@ final class ProtoOptionElements {
     private static Object convert(Object value) {
         return switch (value) {
             case Message message -> {
-                Map<String, Object> members = new LinkedHashMap<>();
+                Map<String, Object> fields = new LinkedHashMap<>();
                 message.getAllFields()
-                        .forEach((field, member) -> members.put(field.getName(), convert(member)));
-                yield members;
+                        .forEach((field, member) -> fields.put(field.getName(), convert(member)));
+                yield fields;
             }
             case List<?> list -> list.stream().map(ProtoOptionElements::convert).toList();
             case Boolean is -> new OptionPrimitive(Kind.BOOLEAN, is.toString());
             case Number number -> new OptionPrimitive(Kind.NUMBER, number.toString());
-            case EnumValueDescriptor choice -> new OptionPrimitive(Kind.ENUM, choice.getName());
-            case ProtocolMessageEnum choice ->
-                    new OptionPrimitive(Kind.ENUM, choice.getValueDescriptor().getName());
+            case EnumValueDescriptor symbol -> new OptionPrimitive(Kind.ENUM, symbol.getName());
+            case ProtocolMessageEnum symbol ->
+                    new OptionPrimitive(Kind.ENUM, symbol.getValueDescriptor().getName());
             case ByteString bytes -> bytes.toStringUtf8();
             default -> value.toString();
         };

@@ -78,8 +78,8 @@ record ProtoOptionPrinter(boolean isSorted, boolean hasCustomOptions) {
     private String value(Object value) {
         return switch (value) {
             case Map<?, ?> map -> {
-                Map<String, Object> members = (Map<String, Object>) map;
-                Map<String, Object> ordered = isSorted ? new TreeMap<>(members) : members;
+                Map<String, Object> fields = (Map<String, Object>) map;
+                Map<String, Object> ordered = isSorted ? new TreeMap<>(fields) : fields;
                 List<String> all =
                         ordered.entrySet().stream()
                                 .map(each -> each.getKey() + ": " + value(each.getValue()))

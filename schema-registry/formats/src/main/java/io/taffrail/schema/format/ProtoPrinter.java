@@ -63,7 +63,7 @@ final class ProtoPrinter {
                         .flatMap(List::stream)
                         .toList();
         List<String> types = new ArrayList<>(messages(file.getTypes(), null));
-        types.addAll(choices(file.getTypes()));
+        types.addAll(enumTypes(file.getTypes()));
         List<List<String>> sections =
                 List.of(
                         imports,
@@ -112,10 +112,10 @@ final class ProtoPrinter {
         List<String> lines = new ArrayList<>();
         for (TypeElement type : types) {
             if (type instanceof MessageElement message) {
-                Descriptor meant = find(message, within);
+                Descriptor resolved = find(message, within);
                 // The normalized form has the map, but not its synthetic entry message.
-                if (meant == null || !meant.getOptions().getMapEntry()) {
-                    lines.addAll(message(message, meant));
+                if (resolved == null || !resolved.getOptions().getMapEntry()) {
+                    lines.addAll(message(message, resolved));
                 }
             }
         }
@@ -129,23 +129,23 @@ final class ProtoPrinter {
         return linked == null ? null : linked.findMessageTypeByName(message.getName());
     }
 
-    private List<String> choices(List<TypeElement> types) {
+    private List<String> enumTypes(List<TypeElement> types) {
         return types.stream()
                 .filter(EnumElement.class::isInstance)
-                .flatMap(each -> choice((EnumElement) each).stream())
+                .flatMap(each -> enumType((EnumElement) each).stream())
                 .toList();
     }
 
-    private List<String> message(MessageElement message, @Nullable Descriptor meant) {
-        List<String> nested = new ArrayList<>(messages(message.getNestedTypes(), meant));
-        nested.addAll(choices(message.getNestedTypes()));
+    private List<String> message(MessageElement message, @Nullable Descriptor resolved) {
+        List<String> nested = new ArrayList<>(messages(message.getNestedTypes(), resolved));
+        nested.addAll(enumTypes(message.getNestedTypes()));
         return block(
                 "message " + message.getName(),
                 List.of(
                         reserved(message.getReserveds()),
                         options.declarations(message.getOptions()),
-                        fields(message.getFields(), meant),
-                        oneofs(message.getOneOfs(), meant),
+                        fields(message.getFields(), resolved),
+                        oneofs(message.getOneOfs(), resolved),
                         message.getGroups().stream()
                                 .map(GroupElement::toSchema)
                                 .flatMap(String::lines)
@@ -223,11 +223,11 @@ final class ProtoPrinter {
                 .toList();
     }
 
-    private Stream<String> field(FieldElement field, @Nullable FieldDescriptor meant) {
+    private Stream<String> field(FieldElement field, @Nullable FieldDescriptor resolved) {
         Label given = field.getLabel();
-        boolean isMap = meant != null && meant.isMapField();
+        boolean isMap = resolved != null && resolved.isMapField();
         String label = given == null || isMap ? "" : given.name().toLowerCase(Locale.ROOT) + " ";
-        String type = meant == null ? field.getType() : type(meant);
+        String type = resolved == null ? field.getType() : type(resolved);
         return (label
                         + type
                         + " "
@@ -255,16 +255,16 @@ final class ProtoPrinter {
         };
     }
 
-    private List<String> choice(EnumElement choice) {
+    private List<String> enumType(EnumElement enumType) {
         Stream<EnumConstantElement> constants =
                 linked == null
-                        ? choice.getConstants().stream()
-                        : choice.getConstants().stream()
+                        ? enumType.getConstants().stream()
+                        : enumType.getConstants().stream()
                                 .sorted(
                                         Comparator.comparingInt(EnumConstantElement::getTag)
                                                 .thenComparing(EnumConstantElement::getName));
-        List<String> lines = new ArrayList<>(reserved(choice.getReserveds()));
-        lines.addAll(options.declarations(choice.getOptions()));
+        List<String> lines = new ArrayList<>(reserved(enumType.getReserveds()));
+        lines.addAll(options.declarations(enumType.getOptions()));
         constants
                 .flatMap(each ->
                         (each.getName()
@@ -274,28 +274,32 @@ final class ProtoPrinter {
                                         + ";")
                                 .lines())
                 .forEach(lines::add);
-        return block("enum " + choice.getName(), List.of(lines));
+        return block("enum " + enumType.getName(), List.of(lines));
     }
 
     private List<String> service(ServiceElement service) {
-        ServiceDescriptor meant =
+        ServiceDescriptor resolved =
                 linked == null ? null : linked.findServiceByName(service.getName());
         return block(
                 "service " + service.getName(),
                 List.of(
                         options.declarations(service.getOptions()),
-                        service.getRpcs().stream().flatMap(each -> method(each, meant)).toList()));
+                        service.getRpcs().stream()
+                                .flatMap(each -> method(each, resolved))
+                                .toList()));
     }
 
     private Stream<String> method(RpcElement method, @Nullable ServiceDescriptor service) {
-        MethodDescriptor meant =
+        MethodDescriptor resolved =
                 service == null ? null : service.findMethodByName(method.getName());
         String request =
-                meant == null ? method.getRequestType() : "." + meant.getInputType().getFullName();
+                resolved == null
+                        ? method.getRequestType()
+                        : "." + resolved.getInputType().getFullName();
         String response =
-                meant == null
+                resolved == null
                         ? method.getResponseType()
-                        : "." + meant.getOutputType().getFullName();
+                        : "." + resolved.getOutputType().getFullName();
         String head =
                 "rpc "
                         + method.getName()

@@ -73,9 +73,9 @@ record ProtoReader(TypeRegistry types) {
     }
 
     /** Required fields are not checked. */
-    DynamicMessage read(Descriptor type, ProtoJson json, int depth) throws Unfit {
+    DynamicMessage read(Descriptor type, ProtoJson json, int depth) throws ValueMismatch {
         if (depth >= DEPTH_MAX) {
-            throw new Unfit(
+            throw new ValueMismatch(
                     "nested more than " + DEPTH_MAX + " levels deep",
                     "a less deeply nested record");
         }
@@ -98,7 +98,8 @@ record ProtoReader(TypeRegistry types) {
         return message.buildPartial();
     }
 
-    private void fields(DynamicMessage.Builder message, ProtoJson json, int depth) throws Unfit {
+    private void fields(DynamicMessage.Builder message, ProtoJson json, int depth)
+            throws ValueMismatch {
         Descriptor type = message.getDescriptorForType();
         Set<FieldDescriptor> seen = new HashSet<>();
         for (var entry : json.fields("an object").entrySet()) {
@@ -106,20 +107,21 @@ record ProtoReader(TypeRegistry types) {
             try {
                 if (field == null) {
                     String known =
-                            Unfit.oneOf(
+                            ValueMismatch.oneOf(
                                     type.getFields().stream()
                                             .map(FieldDescriptor::getJsonName)
                                             .toList());
-                    throw new Unfit("unknown", known + " (of message " + type.getName() + ")");
+                    throw new ValueMismatch(
+                            "unknown", known + " (of message " + type.getName() + ")");
                 }
                 if (!seen.add(field)) {
-                    throw new Unfit("specified twice", "it once");
+                    throw new ValueMismatch("specified twice", "it once");
                 }
                 if (!entry.getValue().is(JsonToken.VALUE_NULL)
                         || (!field.isRepeated() && holdsNull(field))) {
                     put(message, field, entry.getValue(), depth);
                 }
-            } catch (Unfit e) {
+            } catch (ValueMismatch e) {
                 throw e.within(entry.getKey());
             }
         }
@@ -136,10 +138,10 @@ record ProtoReader(TypeRegistry types) {
 
     private void put(
             DynamicMessage.Builder message, FieldDescriptor field, ProtoJson json, int depth)
-            throws Unfit {
+            throws ValueMismatch {
         OneofDescriptor oneof = field.getContainingOneof();
         if (oneof != null && message.hasOneof(oneof)) {
-            throw new Unfit(
+            throw new ValueMismatch(
                     "set together with " + message.getOneofFieldDescriptor(oneof).getJsonName(),
                     "only one field of " + oneof.getName());
         }
@@ -151,18 +153,18 @@ record ProtoReader(TypeRegistry types) {
             for (int i = 0; i < items.size(); i++) {
                 try {
                     message.addRepeatedField(field, value(field, items.get(i), depth));
-                } catch (Unfit e) {
+                } catch (ValueMismatch e) {
                     throw e.within(i);
                 }
             }
         } else {
-            throw json.unfit("an array");
+            throw json.mismatch("an array");
         }
     }
 
     private void entries(
             DynamicMessage.Builder message, FieldDescriptor field, ProtoJson json, int depth)
-            throws Unfit {
+            throws ValueMismatch {
         Descriptor type = field.getMessageType();
         FieldDescriptor keys = type.findFieldByNumber(1);
         FieldDescriptor values = type.findFieldByNumber(2);
@@ -171,7 +173,7 @@ record ProtoReader(TypeRegistry types) {
             try {
                 Object key = ProtoScalars.read(keys, key(keys, entry.getKey()));
                 if (!seen.add(key)) {
-                    throw new Unfit("specified twice", "it once");
+                    throw new ValueMismatch("specified twice", "it once");
                 }
                 Object value = value(values, entry.getValue(), depth + 1);
                 message.addRepeatedField(
@@ -180,7 +182,7 @@ record ProtoReader(TypeRegistry types) {
                                 .setField(keys, key)
                                 .setField(values, value)
                                 .buildPartial());
-            } catch (Unfit e) {
+            } catch (ValueMismatch e) {
                 throw e.within(entry.getKey());
             }
         }
@@ -196,7 +198,7 @@ record ProtoReader(TypeRegistry types) {
         return new ProtoJson.Scalar(token, name);
     }
 
-    private Object value(FieldDescriptor field, ProtoJson json, int depth) throws Unfit {
+    private Object value(FieldDescriptor field, ProtoJson json, int depth) throws ValueMismatch {
         return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                 ? read(field.getMessageType(), json, depth + 1)
                 : ProtoScalars.read(field, json);
@@ -216,7 +218,8 @@ record ProtoReader(TypeRegistry types) {
         };
     }
 
-    private void any(DynamicMessage.Builder message, ProtoJson json, int depth) throws Unfit {
+    private void any(DynamicMessage.Builder message, ProtoJson json, int depth)
+            throws ValueMismatch {
         Map<String, ProtoJson> fields = new LinkedHashMap<>(json.fields("an object"));
         if (fields.isEmpty()) {
             return;
@@ -224,7 +227,7 @@ record ProtoReader(TypeRegistry types) {
         String expected = "the URL of a message type in the schema";
         ProtoJson name = fields.remove(TYPE);
         if (name == null) {
-            throw new Unfit("missing", expected).within(TYPE);
+            throw new ValueMismatch("missing", expected).within(TYPE);
         }
         String url = name.string(expected);
         if (fields.size() == 1 && fields.containsKey(ProtoUnknownAny.BYTES)) {
@@ -237,50 +240,52 @@ record ProtoReader(TypeRegistry types) {
         Descriptor type =
                 url.contains("/") ? types.find(url.substring(url.lastIndexOf('/') + 1)) : null;
         if (type == null) {
-            throw name.unfit(expected).within(TYPE);
+            throw name.mismatch(expected).within(TYPE);
         }
         ProtoJson content =
                 special(type).isEmpty()
                         ? new ProtoJson.Fields(fields)
                         : fields.size() == 1 ? fields.get("value") : null;
         if (content == null) {
-            throw json.unfit("only the fields @type and value");
+            throw json.mismatch("only the fields @type and value");
         }
         DynamicMessage packed = read(type, content, depth + 1);
         if (!packed.isInitialized()) {
-            throw json.unfit("the required fields " + packed.getInitializationErrorString());
+            throw json.mismatch("the required fields " + packed.getInitializationErrorString());
         }
         set(message, 1, url);
         set(message, 2, packed.toByteString());
     }
 
-    private static void timestamp(DynamicMessage.Builder message, ProtoJson json) throws Unfit {
+    private static void timestamp(DynamicMessage.Builder message, ProtoJson json)
+            throws ValueMismatch {
         String expected = "a time such as 2026-01-31T12:30:00Z, in the years 1 to 9999";
         Instant time;
         try {
             time = OffsetDateTime.parse(json.string(expected)).toInstant();
         } catch (DateTimeException e) {
-            throw json.unfit(expected);
+            throw json.mismatch(expected);
         }
         if (!Timestamps.isValid(time.getEpochSecond(), time.getNano())) {
-            throw json.unfit(expected);
+            throw json.mismatch(expected);
         }
         set(message, 1, time.getEpochSecond());
         set(message, 2, time.getNano());
     }
 
-    private static void duration(DynamicMessage.Builder message, ProtoJson json) throws Unfit {
+    private static void duration(DynamicMessage.Builder message, ProtoJson json)
+            throws ValueMismatch {
         String expected = "a duration such as 1.5s, of at most 10,000 years";
         String text = json.string(expected);
         if (!DURATION.matcher(text).matches()) {
-            throw json.unfit(expected);
+            throw json.mismatch(expected);
         }
         try {
             var duration = Durations.parse(text);
             set(message, 1, duration.getSeconds());
             set(message, 2, duration.getNanos());
         } catch (ParseException e) {
-            throw json.unfit(expected);
+            throw json.mismatch(expected);
         }
     }
 

@@ -23,7 +23,7 @@ final class ProtoScalars {
 
     private ProtoScalars() {}
 
-    static Object read(FieldDescriptor field, ProtoJson json) throws Unfit {
+    static Object read(FieldDescriptor field, ProtoJson json) throws ValueMismatch {
         return switch (field.getType()) {
             case INT32, SINT32, SFIXED32 -> (int) integer(json, Integer.SIZE, true);
             case UINT32, FIXED32 -> (int) integer(json, Integer.SIZE, false);
@@ -41,7 +41,7 @@ final class ProtoScalars {
     }
 
     /** An unsigned number is returned as its bits. */
-    private static long integer(ProtoJson json, int bits, boolean isSigned) throws Unfit {
+    private static long integer(ProtoJson json, int bits, boolean isSigned) throws ValueMismatch {
         if (json instanceof ProtoJson.Scalar scalar && NUMBER.matcher(scalar.text()).matches()) {
             BigDecimal number = new BigDecimal(scalar.text()).stripTrailingZeros();
             // Checked first, because 1e999999999 would expand to that many digits.
@@ -56,14 +56,14 @@ final class ProtoScalars {
             }
         }
         BigInteger end = BigInteger.ONE.shiftLeft(isSigned ? bits - 1 : bits);
-        throw json.unfit(
+        throw json.mismatch(
                 "an integer from "
                         + (isSigned ? end.negate() : BigInteger.ZERO)
                         + " to "
                         + end.subtract(BigInteger.ONE));
     }
 
-    static double fraction(ProtoJson json, boolean isFloat) throws Unfit {
+    static double fraction(ProtoJson json, boolean isFloat) throws ValueMismatch {
         String text = json instanceof ProtoJson.Scalar scalar ? scalar.text() : "";
         if (NOT_FINITE.contains(text)) {
             return Double.parseDouble(text);
@@ -74,32 +74,33 @@ final class ProtoScalars {
                 return value;
             }
         }
-        throw json.unfit(
+        throw json.mismatch(
                 "a number of at most "
                         + (isFloat
                                 ? Float.toString(Float.MAX_VALUE)
                                 : Double.toString(Double.MAX_VALUE)));
     }
 
-    private static boolean bool(ProtoJson json) throws Unfit {
+    private static boolean bool(ProtoJson json) throws ValueMismatch {
         if (!json.is(JsonToken.VALUE_TRUE) && !json.is(JsonToken.VALUE_FALSE)) {
-            throw json.unfit("true or false");
+            throw json.mismatch("true or false");
         }
         return json.is(JsonToken.VALUE_TRUE);
     }
 
-    private static ByteString bytes(ProtoJson json) throws Unfit {
+    private static ByteString bytes(ProtoJson json) throws ValueMismatch {
         String expected = "a base64 string";
         try {
             return ByteString.copyFrom(
                     Base64.getDecoder()
                             .decode(json.string(expected).replace('-', '+').replace('_', '/')));
         } catch (IllegalArgumentException e) {
-            throw json.unfit(expected);
+            throw json.mismatch(expected);
         }
     }
 
-    private static EnumValueDescriptor symbol(EnumDescriptor type, ProtoJson json) throws Unfit {
+    private static EnumValueDescriptor symbol(EnumDescriptor type, ProtoJson json)
+            throws ValueMismatch {
         if (json.is(JsonToken.VALUE_NULL) && type.getFullName().equals(NULL_VALUE)) {
             return type.getValues().getFirst();
         }
@@ -114,8 +115,8 @@ final class ProtoScalars {
                             : type.findValueByNumberCreatingIfUnknown(number);
         }
         if (value == null) {
-            throw json.unfit(
-                    Unfit.oneOf(
+            throw json.mismatch(
+                    ValueMismatch.oneOf(
                             type.getValues().stream().map(EnumValueDescriptor::getName).toList()));
         }
         return value;

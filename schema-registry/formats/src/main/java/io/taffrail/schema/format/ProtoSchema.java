@@ -70,10 +70,10 @@ final class ProtoSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> obstaclesToRead(ParsedSchema writer) {
+    public List<String> incompatibilitiesWith(ParsedSchema writer) {
         return writer instanceof ProtoSchema other
-                ? new ProtoObstacles().between(linked, other.linked)
-                : SchemaParser.otherLanguage(this, writer);
+                ? new ProtoIncompatibilities().between(linked, other.linked)
+                : SchemaParser.typeMismatch(this, writer);
     }
 
     @Override

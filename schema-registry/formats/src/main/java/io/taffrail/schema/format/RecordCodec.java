@@ -23,21 +23,22 @@ public interface RecordCodec {
 
     /**
      * Encodes plain JSON, in which any union may name its branch.
+     *
      * @param reservedBytes the number of bytes to leave free at the start of the result, for an id
      */
-    byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit;
+    byte[] encode(byte[] json, int from, int to, int reservedBytes) throws SchemaViolation;
 
     /** Encodes JSON in the given dialect. */
     default byte[] encode(byte[] json, int from, int to, int reservedBytes, Unions unions)
-            throws Misfit {
+            throws SchemaViolation {
         return encode(json, from, to, reservedBytes);
     }
 
     /** The record as JSON on one line. */
-    byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit;
+    byte[] decode(byte[] record, int from, int to, Unions unions) throws SchemaViolation;
 
     /** Checks an encoded record against the schema. */
-    default void validate(byte[] record, int from, int to) throws Misfit {
+    default void validate(byte[] record, int from, int to) throws SchemaViolation {
         decode(record, from, to, Unions.PLAIN);
     }
 

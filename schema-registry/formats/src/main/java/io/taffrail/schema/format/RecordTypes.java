@@ -19,6 +19,7 @@ public final class RecordTypes {
 
     /**
      * Records of the same type get the same instance.
+     *
      * @param payload the bytes after the schema id of a record that the schema has decoded
      */
     public String of(ParsedSchema schema, ByteBuffer payload) {

@@ -64,22 +64,25 @@ interface SafePattern {
         private static final long serialVersionUID = 1L;
 
         TooSlow(String regex) {
-            super("the pattern " + Unfit.cut(regex) + " takes too long to evaluate: simplify it");
+            super(
+                    "the pattern "
+                            + ValueMismatch.truncate(regex)
+                            + " takes too long to evaluate: simplify it");
         }
     }
 
     /** A text that limits the number of character reads, which stops excessive backtracking. */
     final class Counted implements CharSequence {
 
-        private static final int LOOKS_AT_LEAST = 100_000;
-        private static final int LOOKS_PER_CHARACTER = 100;
+        private static final int READS_MIN = 100_000;
+        private static final int READS_PER_CHARACTER = 100;
 
         private final String text;
-        private long looksLeft;
+        private long readsLeft;
 
         Counted(String text) {
             this.text = text;
-            this.looksLeft = LOOKS_AT_LEAST + (long) LOOKS_PER_CHARACTER * text.length();
+            this.readsLeft = READS_MIN + (long) READS_PER_CHARACTER * text.length();
         }
 
         @Override
@@ -89,7 +92,7 @@ interface SafePattern {
 
         @Override
         public char charAt(int index) {
-            if (--looksLeft < 0) {
+            if (--readsLeft < 0) {
                 throw new TooSlow("of this schema");
             }
             return text.charAt(index);

@@ -36,7 +36,7 @@ public final class SchemaParser {
         }
     }
 
-    static List<String> otherLanguage(ParsedSchema reader, ParsedSchema writer) {
+    static List<String> typeMismatch(ParsedSchema reader, ParsedSchema writer) {
         return List.of(
                 "the reader is a schema of type "
                         + reader.type()

@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The text of a schema, with its references.
+ *
  * @param references the direct and transitive references, each after its own dependencies
  */
 public record SchemaSource(SchemaType type, String text, List<NamedText> references) {

@@ -79,6 +79,7 @@ public final class TypeDescription {
 
     /**
      * Describes a container type, unless it is nested too deeply.
+     *
      * @param identity equal wherever the same definition is used
      */
     ObjectNode nested(Object identity, Supplier<ObjectNode> type) {

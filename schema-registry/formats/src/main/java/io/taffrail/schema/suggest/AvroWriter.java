@@ -1,16 +1,16 @@
 package io.taffrail.schema.suggest;
 
-import io.taffrail.schema.suggest.ValueType.Bool;
-import io.taffrail.schema.suggest.ValueType.Entries;
-import io.taffrail.schema.suggest.ValueType.Fraction;
-import io.taffrail.schema.suggest.ValueType.Items;
-import io.taffrail.schema.suggest.ValueType.Member;
-import io.taffrail.schema.suggest.ValueType.Members;
-import io.taffrail.schema.suggest.ValueType.Several;
-import io.taffrail.schema.suggest.ValueType.Text;
-import io.taffrail.schema.suggest.ValueType.Unknown;
-import io.taffrail.schema.suggest.ValueType.Value;
-import io.taffrail.schema.suggest.ValueType.Whole;
+import io.taffrail.schema.suggest.InferredType.Bool;
+import io.taffrail.schema.suggest.InferredType.Entries;
+import io.taffrail.schema.suggest.InferredType.Field;
+import io.taffrail.schema.suggest.InferredType.Fields;
+import io.taffrail.schema.suggest.InferredType.Fraction;
+import io.taffrail.schema.suggest.InferredType.Integral;
+import io.taffrail.schema.suggest.InferredType.Items;
+import io.taffrail.schema.suggest.InferredType.Text;
+import io.taffrail.schema.suggest.InferredType.Union;
+import io.taffrail.schema.suggest.InferredType.Unknown;
+import io.taffrail.schema.suggest.InferredType.Value;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -61,11 +61,11 @@ final class AvroWriter {
         return type instanceof ArrayNode several ? union.addAll(several) : union.add(type);
     }
 
-    private JsonNode write(ValueType type, String name, String path) throws NoSuggestion {
+    private JsonNode write(InferredType type, String name, String path) throws NoSuggestion {
         return switch (type) {
             case Unknown() -> StringNode.valueOf(NULL);
             case Bool() -> StringNode.valueOf("boolean");
-            case Whole(int digits) ->
+            case Integral(int digits) ->
                     digits == 0
                             ? StringNode.valueOf("long")
                             : logical("bytes", "decimal").put("precision", digits).put("scale", 0);
@@ -84,10 +84,10 @@ final class AvroWriter {
                     NODES.objectNode()
                             .put(TYPE, "map")
                             .set("values", write(value, false, name, path + "{}"));
-            case Members members -> record(members, name, path);
-            case Several several -> {
+            case Fields members -> record(members, name, path);
+            case Union several -> {
                 ArrayNode union = NODES.arrayNode();
-                for (ValueType each : several.types()) {
+                for (InferredType each : several.types()) {
                     union.add(write(each, name, path));
                 }
                 yield union;
@@ -120,7 +120,7 @@ final class AvroWriter {
                 : fractionDigits <= MICROS_DIGITS ? "micros" : "nanos";
     }
 
-    private JsonNode record(Members members, String name, String path) throws NoSuggestion {
+    private JsonNode record(Fields members, String name, String path) throws NoSuggestion {
         String own = name;
         // In a union, a field with the record's name would be mistaken for the record's type name.
         for (int i = 2; members.byName().containsKey(own) || !taken.add(own); i++) {
@@ -130,8 +130,8 @@ final class AvroWriter {
         ArrayNode fields = record.putArray("fields");
         for (var each : members.byName().entrySet()) {
             String field = each.getKey();
-            Member member = each.getValue();
-            String place = path.isEmpty() ? field : path + "." + field;
+            Field member = each.getValue();
+            String fieldPath = path.isEmpty() ? field : path + "." + field;
             if (!NAME.matcher(field).matches()) {
                 throw new NoSuggestion(
                         "\""
@@ -140,7 +140,7 @@ final class AvroWriter {
             }
             ObjectNode written = fields.addObject().put("name", field);
             JsonNode type =
-                    write(member.value(), member.mayBeMissing(), typeName(own, field), place);
+                    write(member.value(), member.mayBeMissing(), typeName(own, field), fieldPath);
             written.set(TYPE, type);
             if (member.mayBeMissing() || member.value().mayBeNull()) {
                 written.putNull("default");

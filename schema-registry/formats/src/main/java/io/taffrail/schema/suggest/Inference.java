@@ -2,11 +2,11 @@ package io.taffrail.schema.suggest;
 
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
-import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.RecordCodec;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
-import io.taffrail.schema.suggest.ValueType.Value;
+import io.taffrail.schema.format.SchemaViolation;
+import io.taffrail.schema.suggest.InferredType.Value;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +38,12 @@ public final class Inference {
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .build();
 
-    private final Shape root = new Shape();
+    private final ValueStatistics root = new ValueStatistics();
     private final List<byte[]> records = new ArrayList<>();
 
     /**
      * Adds a record to the sample.
+     *
      * @param record must not be modified afterwards
      * @return false if it is not JSON, and is skipped
      */
@@ -68,7 +69,7 @@ public final class Inference {
     /**
      * @param name a name for the records, such as that of their topic
      * @param wanted the schema type, or null for Avro if it can express the records, and JSON
-     * Schema otherwise
+     *     Schema otherwise
      * @throws NoSuggestion if there are no records, or the schema type cannot express them
      */
     public Suggestion suggest(String name, @Nullable SchemaType wanted) throws NoSuggestion {
@@ -80,12 +81,12 @@ public final class Inference {
                     "only Avro and JSON Schema can be inferred: request one of them");
         }
         var notes = new Notes();
-        Value value = new Conclusion(notes).of(root);
+        Value value = new TypeInference(notes).of(root);
         if (wanted != SchemaType.JSON) {
             try {
                 var avro = new AvroWriter();
                 String text = avro.write(value, name).toString();
-                requireFit(SchemaType.AVRO, text);
+                requireMatch(SchemaType.AVRO, text);
                 avro.notes().all().forEach(notes::add);
                 return new Suggestion(SchemaType.AVRO, text, records.size(), notes.all());
             } catch (NoSuggestion e) {
@@ -96,17 +97,17 @@ public final class Inference {
             }
         }
         String text = JsonSchemaWriter.write(value, name).toString();
-        requireFit(SchemaType.JSON, text);
+        requireMatch(SchemaType.JSON, text);
         return new Suggestion(SchemaType.JSON, text, records.size(), notes.all());
     }
 
-    private void requireFit(SchemaType type, String text) throws NoSuggestion {
+    private void requireMatch(SchemaType type, String text) throws NoSuggestion {
         try {
             RecordCodec codec = SchemaParser.parse(SchemaSource.of(type, text)).codec();
             for (byte[] record : records) {
                 codec.encode(record, 0, record.length, 0);
             }
-        } catch (InvalidSchema | Misfit e) {
+        } catch (InvalidSchema | SchemaViolation e) {
             throw new NoSuggestion(
                     "the records contain something that "
                             + type

@@ -1,15 +1,15 @@
 package io.taffrail.schema.suggest;
 
-import io.taffrail.schema.suggest.ValueType.Bool;
-import io.taffrail.schema.suggest.ValueType.Entries;
-import io.taffrail.schema.suggest.ValueType.Fraction;
-import io.taffrail.schema.suggest.ValueType.Items;
-import io.taffrail.schema.suggest.ValueType.Members;
-import io.taffrail.schema.suggest.ValueType.Several;
-import io.taffrail.schema.suggest.ValueType.Text;
-import io.taffrail.schema.suggest.ValueType.Unknown;
-import io.taffrail.schema.suggest.ValueType.Value;
-import io.taffrail.schema.suggest.ValueType.Whole;
+import io.taffrail.schema.suggest.InferredType.Bool;
+import io.taffrail.schema.suggest.InferredType.Entries;
+import io.taffrail.schema.suggest.InferredType.Fields;
+import io.taffrail.schema.suggest.InferredType.Fraction;
+import io.taffrail.schema.suggest.InferredType.Integral;
+import io.taffrail.schema.suggest.InferredType.Items;
+import io.taffrail.schema.suggest.InferredType.Text;
+import io.taffrail.schema.suggest.InferredType.Union;
+import io.taffrail.schema.suggest.InferredType.Unknown;
+import io.taffrail.schema.suggest.InferredType.Value;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -36,11 +36,11 @@ final class JsonSchemaWriter {
      * The constraints of each type apply only to values of that type, so they can share one object.
      */
     private static ObjectNode schema(Value value) {
-        List<ValueType> types =
-                value.type() instanceof Several several ? several.types() : List.of(value.type());
+        List<InferredType> types =
+                value.type() instanceof Union several ? several.types() : List.of(value.type());
         List<String> names = new ArrayList<>();
         ObjectNode rules = NODES.objectNode();
-        for (ValueType type : types) {
+        for (InferredType type : types) {
             names.add(name(type));
             addRules(type, rules);
         }
@@ -57,20 +57,20 @@ final class JsonSchemaWriter {
         return schema.setAll(rules);
     }
 
-    private static String name(ValueType type) {
+    private static String name(InferredType type) {
         return switch (type) {
             case Unknown _ -> "null";
             case Bool _ -> "boolean";
-            case Whole _ -> "integer";
+            case Integral _ -> "integer";
             case Fraction _ -> "number";
             case Text _ -> "string";
             case Items _ -> "array";
-            case Entries _, Members _ -> "object";
-            case Several _ -> throw new IllegalStateException("nested unions of types");
+            case Entries _, Fields _ -> "object";
+            case Union _ -> throw new IllegalStateException("nested unions of types");
         };
     }
 
-    private static void addRules(ValueType type, ObjectNode rules) {
+    private static void addRules(InferredType type, ObjectNode rules) {
         switch (type) {
             case Text(TextForm form, int _, String _) -> {
                 String format =
@@ -87,12 +87,12 @@ final class JsonSchemaWriter {
             }
             case Items(Value value) -> rules.set("items", schema(value));
             case Entries(Value value) -> rules.set("additionalProperties", schema(value));
-            case Members(var byName) -> {
+            case Fields(var byName) -> {
                 ObjectNode properties = rules.putObject("properties");
                 ArrayNode required = NODES.arrayNode();
-                byName.forEach((name, member) -> {
-                    properties.set(name, schema(member.value()));
-                    if (!member.mayBeMissing()) {
+                byName.forEach((name, field) -> {
+                    properties.set(name, schema(field.value()));
+                    if (!field.mayBeMissing()) {
                         required.add(name);
                     }
                 });
@@ -101,7 +101,7 @@ final class JsonSchemaWriter {
                 }
                 rules.put("additionalProperties", false);
             }
-            case Unknown _, Bool _, Whole _, Fraction _, Several _ -> {
+            case Unknown _, Bool _, Integral _, Fraction _, Union _ -> {
                 // The type name is sufficient.
             }
         }

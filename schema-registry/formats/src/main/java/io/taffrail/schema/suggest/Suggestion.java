@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * A schema that all the records match.
+ *
  * @param text the schema text
  * @param records the number of records it was inferred from
  * @param notes the uncertain parts of the inference

@@ -15,7 +15,7 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.schema.format");
 
     @Test
-    void schemasKnowNoSpring() {
+    void schemasDoNotDependOnSpring() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

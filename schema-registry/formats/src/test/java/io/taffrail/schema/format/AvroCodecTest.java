@@ -50,7 +50,7 @@ class AvroCodecTest {
             """;
 
     @Test
-    void randomRecordsAreWhatAvrosOwnCodersMakeOfThem() throws Exception {
+    void randomRecordsMatchAvrosOwnEncoderAndDecoder() throws Exception {
         long seed = Long.getLong("seed", 28);
         Schema schema = new Schema.Parser().parse(EVERYTHING);
         RecordCodec codec = codec(EVERYTHING);
@@ -85,7 +85,7 @@ class AvroCodecTest {
                     {"id": 1, "customer": "", "note": {"string": "x"}, "status": "PAID"} | {"id":1,"customer":"","status":"PAID","note":"x","items":[],"tags":{}}
                     {"items": [{"price": 1, "name": "a"}, {"name": "b", "price": 2.5}], "id": 1, "customer": "A"} | {"id":1,"customer":"A","status":"NEW","note":null,"items":[{"name":"a","price":1.0},{"name":"b","price":2.5}],"tags":{}}
                     """)
-    void plainJsonMayHaveAnyOrderAndLeaveDefaultsOut(String given, String shown) throws Exception {
+    void plainJsonMayHaveAnyOrderAndOmitDefaults(String given, String shown) throws Exception {
         RecordCodec codec = codec(ORDER);
         byte[] json = ("xx" + given).getBytes(UTF_8);
         byte[] record = codec.encode(json, 2, json.length, 5);
@@ -132,16 +132,16 @@ class AvroCodecTest {
                     `` | the record is missing: expected an object with the fields of Order
                     {"id": 1, "customer": "A"} 2 | the record is followed by more JSON: expected one record
                     """)
-    void whatDoesNotFitIsNamedWithItsPlace(String json, String message) {
+    void aViolationIsReportedWithItsPath(String json, String message) {
         assertThatThrownBy(() -> encode(codec(ORDER), json))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessage(message);
     }
 
     @Test
-    void whatIsNoJsonIsRefusedWithItsPlace() {
+    void invalidJsonIsRejectedWithItsPosition() {
         assertThatThrownBy(() -> encode(codec(ORDER), "{\"id\": 1,\n oops"))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("line 2");
     }
 
@@ -166,7 +166,7 @@ class AvroCodecTest {
                     "float" | 3 | 3.0 | 3.0
                     "float" | 7.038531E-26 | 7.038531E-26 | 7.038531E-26
                     """)
-    void logicalTypesMayBeWrittenAsPeopleWriteThem(
+    void logicalTypesAcceptHumanReadableForms(
             String schema, String given, String plain, String tagged) throws Exception {
         RecordCodec codec = codec(schema);
         byte[] record = encode(codec, given);
@@ -224,10 +224,10 @@ class AvroCodecTest {
                     "string" | "a\\ud800"
                     [{"type": "record", "name": "A", "fields": []}, {"type": "record", "name": "B", "fields": []}] | {}
                     """)
-    void valuesOutsideOfTheirTypeAreRefused(String schema, String given) throws Exception {
+    void valuesOutsideTheirTypesRangeAreRejected(String schema, String given) throws Exception {
         RecordCodec codec = codec(schema);
         assertThatThrownBy(() -> encode(codec, given))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageStartingWith("the record is ");
     }
 
@@ -253,7 +253,7 @@ class AvroCodecTest {
                     [{"type": "record", "name": "A", "fields": [{"name": "x", "type": "int"}]}, {"type": "record", "name": "B", "fields": [{"name": "x", "type": "int"}, {"name": "y", "type": "int"}]}] | {"y": 2, "x": 1} | {"B":{"x":1,"y":2}}
                     [{"type": "record", "name": "A", "fields": [{"name": "x", "type": "int"}]}, {"type": "map", "values": "int"}] | {"z": 1} | {"map":{"z":1}}
                     """)
-    void unionsTakeTheTypeThatFitsBest(String schema, String given, String tagged)
+    void unionsSelectTheBestMatchingBranch(String schema, String given, String tagged)
             throws Exception {
         RecordCodec codec = codec(schema);
         assertThat(decode(codec, encode(codec, given), Unions.TAGGED)).isEqualTo(tagged);
@@ -287,7 +287,7 @@ class AvroCodecTest {
     }
 
     @Test
-    void fewBytesCannotAskForMuchMemoryOrAllOfTheStack() throws Exception {
+    void smallInputCannotExhaustTheHeapOrTheStack() throws Exception {
         byte[] manyNulls = {
             (byte) 0xfe, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0xf, 0
         };
@@ -295,27 +295,27 @@ class AvroCodecTest {
                 new String[] {
                     "\"null\"", "{\"type\": \"record\", \"name\": \"R\", \"fields\": []}"
                 }) {
-            assertMisfit(
+            assertViolation(
                     codec("{\"type\": \"array\", \"items\": " + item + "}"),
                     manyNulls,
                     "without bytes");
         }
-        assertMisfit(codec("\"string\""), manyNulls, "are left");
-        assertMisfit(
+        assertViolation(codec("\"string\""), manyNulls, "are left");
+        assertViolation(
                 codec("{\"type\": \"array\", \"items\": \"bytes\"}"), new byte[] {2, 3}, "[0]");
-        assertMisfit(codec("\"int\""), new byte[] {0, 0}, "followed by");
-        assertMisfit(codec("\"double\""), new byte[7], "truncated");
+        assertViolation(codec("\"int\""), new byte[] {0, 0}, "followed by");
+        assertViolation(codec("\"double\""), new byte[7], "truncated");
         String list =
                 "{\"type\": \"record\", \"name\": \"L\", \"fields\": [{\"name\": \"next\", \"type\": [\"null\", \"L\"]}]}";
         byte[] deep = new byte[100_000];
         Arrays.fill(deep, (byte) 2);
-        assertMisfit(codec(list), deep, "levels deep");
+        assertViolation(codec(list), deep, "levels deep");
         assertThatThrownBy(() ->
                         encode(codec(list), "{\"next\":".repeat(300) + "null" + "}".repeat(300)))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("levels deep");
         assertThatThrownBy(() -> encode(codec(list), "{\"next\":".repeat(100_000)))
-                .isInstanceOf(Misfit.class);
+                .isInstanceOf(SchemaViolation.class);
         String large = "x".repeat(100_000);
         RecordCodec greedy =
                 codec(
@@ -324,12 +324,12 @@ class AvroCodecTest {
                                 + large
                                 + "\"}]}}");
         assertThatThrownBy(() -> encode(greedy, "[" + "{},".repeat(1_000) + "{}]"))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("with all defaults");
     }
 
     @Test
-    void anyBytesAreReadOrRefused() throws Exception {
+    void arbitraryBytesAreDecodedOrRejected() throws Exception {
         long seed = Long.getLong("seed", 28);
         Random random = new Random(seed);
         Schema schema = new Schema.Parser().parse(EVERYTHING);
@@ -345,30 +345,31 @@ class AvroCodecTest {
             try {
                 codec.decode(binary, 0, binary.length, Unions.PLAIN);
                 read++;
-            } catch (Misfit e) {
+            } catch (SchemaViolation e) {
                 assertThat(e.getMessage()).as("seed %d", seed).isNotBlank();
             }
             try {
                 codec.encode(json, 0, json.length, 0);
-            } catch (Misfit e) {
+            } catch (SchemaViolation e) {
                 assertThat(e.getMessage()).as("seed %d", seed).isNotBlank();
             }
         }
         assertThat(read).isPositive();
     }
 
-    private static void assertMisfit(RecordCodec codec, byte[] record, String message) {
+    private static void assertViolation(RecordCodec codec, byte[] record, String message) {
         assertThatThrownBy(() -> codec.decode(record, 0, record.length, Unions.PLAIN))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining(message);
     }
 
-    private static byte[] encode(RecordCodec codec, String json) throws Misfit {
+    private static byte[] encode(RecordCodec codec, String json) throws SchemaViolation {
         byte[] bytes = json.getBytes(UTF_8);
         return codec.encode(bytes, 0, bytes.length, 0);
     }
 
-    private static String decode(RecordCodec codec, byte[] record, Unions unions) throws Misfit {
+    private static String decode(RecordCodec codec, byte[] record, Unions unions)
+            throws SchemaViolation {
         return new String(codec.decode(record, 0, record.length, unions), UTF_8);
     }
 

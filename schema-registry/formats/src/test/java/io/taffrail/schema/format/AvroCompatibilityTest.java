@@ -55,7 +55,8 @@ class AvroCompatibilityTest {
                     a type reads a union that it covers | "double" | ["int", "float"] | yes | no
                     a union of records | ["null", {"type": "record", "name": "R", "fields": []}] | {"type": "record", "name": "R", "fields": []} | yes | no
                     """)
-    void typesReadEachOther(String why, String one, String other, String reads, String isRead) {
+    void typeCompatibilityFollowsTheResolutionRules(
+            String why, String one, String other, String reads, String isRead) {
         assertThat(reads(one, other)).as("%s reads %s", one, other).isEqualTo(reads);
         assertThat(reads(other, one)).as("%s reads %s", other, one).isEqualTo(isRead);
     }
@@ -82,7 +83,8 @@ class AvroCompatibilityTest {
                     a list of itself | {"name": "next", "type": ["null", "R"]} | {"name": "next", "type": ["null", "R"]} | yes | yes
                     a record within | {"name": "a", "type": {"type": "record", "name": "I", "fields": [{"name": "x", "type": "int"}]}} | {"name": "a", "type": {"type": "record", "name": "I", "fields": []}} | no | yes
                     """)
-    void recordsReadEachOther(String why, String one, String other, String reads, String isRead) {
+    void recordCompatibilityFollowsTheResolutionRules(
+            String why, String one, String other, String reads, String isRead) {
         String first = "{" + NAMED + "[" + one + "]}";
         String second = "{" + NAMED + "[" + (other == null ? "" : other) + "]}";
         assertThat(reads(first, second)).as("%s reads %s", one, other).isEqualTo(reads);
@@ -97,23 +99,23 @@ class AvroCompatibilityTest {
     }
 
     @Test
-    void anObstacleNamesTheFieldAndBothSides() throws InvalidSchema {
+    void anIncompatibilityNamesTheFieldAndBothSides() throws InvalidSchema {
         String inner =
                 "{\"type\": \"array\", \"items\": {\"type\": \"record\", \"name\": \"I\", \"fields\": [%s]}}";
         String price = "{\"name\": \"price\", \"type\": \"%s\"}";
         ParsedSchema reader = record("items", inner.formatted(price.formatted("int")));
         ParsedSchema writer = record("items", inner.formatted(price.formatted("string")));
-        assertThat(reader.obstaclesToRead(writer))
+        assertThat(reader.incompatibilitiesWith(writer))
                 .containsExactly(
                         "items[].price (/fields/0/type/items/fields/0/type):"
                                 + " the reader has int, the writer string");
-        assertThat(reader.obstaclesToRead(record("items", inner.formatted(""))))
+        assertThat(reader.incompatibilitiesWith(record("items", inner.formatted(""))))
                 .containsExactly(
                         "items[].price (/fields/0/type/items/fields/0): the reader's field price has no default and"
                                 + " is missing from the writer: add a default");
         assertThat(
                         record("a", "[\"null\", \"int\"]")
-                                .obstaclesToRead(record("a", "[\"null\", \"string\"]")))
+                                .incompatibilitiesWith(record("a", "[\"null\", \"string\"]")))
                 .containsExactly(
                         "a (/fields/0/type/1): the reader has the union [null, int], which does not include the"
                                 + " writer's string");
@@ -125,7 +127,7 @@ class AvroCompatibilityTest {
 
     private static String reads(String reader, String writer) {
         try {
-            return avro(reader).obstaclesToRead(avro(writer)).isEmpty() ? "yes" : "no";
+            return avro(reader).incompatibilitiesWith(avro(writer)).isEmpty() ? "yes" : "no";
         } catch (InvalidSchema e) {
             throw new AssertionError(reader + " or " + writer, e);
         }

@@ -33,7 +33,7 @@ class AvroSchemaTest {
     }
 
     @Test
-    void namesWhatItRefersToAndResolvesItWhenAsked() throws InvalidSchema {
+    void refersToReferencesByNameAndResolvesThemOnRequest() throws InvalidSchema {
         String order =
                 """
                 {"type": "record", "name": "shop.Order", "fields": [{"name": "price", "type": "Money"}]}
@@ -47,7 +47,7 @@ class AvroSchemaTest {
         assertThat(schema.text()).contains("\"type\":\"Money\"").doesNotContain("cents");
         assertThat(schema.normalized().text()).isEqualTo(schema.text());
         assertThat(schema.formatted("resolved")).contains("cents");
-        assertThat(parse(schema.formatted("resolved")).obstaclesToRead(schema)).isEmpty();
+        assertThat(parse(schema.formatted("resolved")).incompatibilitiesWith(schema)).isEmpty();
         assertThatThrownBy(() -> parse(order))
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining("shop.Money")
@@ -74,7 +74,7 @@ class AvroSchemaTest {
     }
 
     @Test
-    void itsNormalFormHasOneOrder() throws InvalidSchema {
+    void theNormalizedFormHasAFixedOrder() throws InvalidSchema {
         String one =
                 """
                 {"type": "record", "name": "R", "aliases": ["X", "Y"], "b": 1, "a": {"d": 1, "c": 2},
@@ -87,11 +87,11 @@ class AvroSchemaTest {
                 """;
         assertThat(parse(one).text()).isNotEqualTo(parse(other).text());
         assertThat(parse(one).normalized().text()).isEqualTo(parse(other).normalized().text());
-        assertThat(parse(one).normalized().obstaclesToRead(parse(other))).isEmpty();
+        assertThat(parse(one).normalized().incompatibilitiesWith(parse(other))).isEmpty();
     }
 
     @Test
-    void newSchemasAreReadMoreStrictlyThanRegisteredOnes() throws InvalidSchema {
+    void newSchemasAreParsedMoreStrictlyThanRegisteredOnes() throws InvalidSchema {
         String wrongDefault =
                 """
                 {"type": "record", "name": "R", "fields": [{"name": "a", "type": "int", "default": "x"}]}
@@ -108,7 +108,7 @@ class AvroSchemaTest {
     }
 
     @Test
-    void whatIsNoSchemaIsRefusedWithItsPlace() {
+    void anInvalidSchemaIsRejectedWithItsPosition() {
         assertThatThrownBy(() -> parse("{\"type\": \"record\","))
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining("line 1");
@@ -120,7 +120,7 @@ class AvroSchemaTest {
     }
 
     @Test
-    void namesMayStandInAnObjectOfTheirOwn() throws InvalidSchema {
+    void aTypeNameMayBeWrappedInAnObject() throws InvalidSchema {
         String list =
                 """
                 {"type": "record", "name": "L", "fields": [{"name": "next", "type": ["null", {"type": "L"}], "default": null},
@@ -131,7 +131,7 @@ class AvroSchemaTest {
     }
 
     @Test
-    void defaultsWithinEachOtherCannotGrowWithoutABound() throws InvalidSchema {
+    void theExpansionOfNestedDefaultsIsLimited() throws InvalidSchema {
         StringBuilder schema = new StringBuilder("\"int\"");
         for (int i = 0; i < 60; i++) {
             String type =
@@ -155,7 +155,7 @@ class AvroSchemaTest {
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining("remove some of them");
         ParsedSchema withoutDefaults = parse(doubling.replace(", \"default\": {}", ""));
-        assertThat(withoutDefaults.obstaclesToRead(withoutDefaults)).isEmpty();
+        assertThat(withoutDefaults.incompatibilitiesWith(withoutDefaults)).isEmpty();
         assertThat(withoutDefaults.normalized().text()).isEqualTo(withoutDefaults.text());
         assertThat(withoutDefaults.codec()).isNotNull();
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What JSON Schemas accept of each other, by the rules that Confluent's registry goes by. */
+/** The compatibility of JSON Schemas, by the rules of Confluent's registry. */
 class JsonCompatibilityTest {
 
     @ParameterizedTest(name = "{0}")
@@ -115,24 +115,25 @@ class JsonCompatibilityTest {
                     long Unicode names | {"type": "string", "pattern": "\\\\p{Letter}"} | {"type": "string", "pattern": "\\\\p{L}"} | yes | yes
                     not what is not forbidden | {"not": {"not": {"type": "number"}}} | {"not": {"not": {"type": "integer"}}} | yes | no
                     """)
-    void schemasReadEachOther(String why, String one, String other, String reads, String isRead)
+    void compatibilityFollowsConfluentsRules(
+            String why, String one, String other, String reads, String isRead)
             throws InvalidSchema {
         assertThat(reads(one, other)).as("%s reads %s", one, other).isEqualTo(reads);
         assertThat(reads(other, one)).as("%s reads %s", other, one).isEqualTo(isRead);
     }
 
     private static String reads(String reader, String writer) throws InvalidSchema {
-        return json(reader).obstaclesToRead(json(writer)).isEmpty() ? "yes" : "no";
+        return json(reader).incompatibilitiesWith(json(writer)).isEmpty() ? "yes" : "no";
     }
 
     @Test
-    void anObstacleNamesThePlaceAndBothSides() throws InvalidSchema {
+    void anIncompatibilityNamesThePathAndBothSides() throws InvalidSchema {
         String order =
                 "{\"properties\": {\"items\": {\"items\": {\"properties\": {\"price\": %s}}}}, \"required\": [%s]}";
         ParsedSchema reader =
                 json(order.formatted("{\"type\": \"integer\", \"maximum\": 5}", "\"items\""));
         assertThat(
-                        reader.obstaclesToRead(
+                        reader.incompatibilitiesWith(
                                 json(
                                         order.formatted(
                                                 "{\"type\": \"integer\", \"maximum\": 9}", ""))))
@@ -140,7 +141,7 @@ class JsonCompatibilityTest {
                         "/properties/items/items/properties/price/maximum: the reader has 5, the writer 9",
                         "/required: the reader requires items, which the writer may omit: give it a default");
         assertThat(
-                        reader.obstaclesToRead(
+                        reader.incompatibilitiesWith(
                                 json(
                                         order.formatted(
                                                 "{\"type\": [\"string\", \"null\"]}",

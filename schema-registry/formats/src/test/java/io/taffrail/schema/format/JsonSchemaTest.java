@@ -42,7 +42,8 @@ class JsonSchemaTest {
             throws Exception {
         ParsedSchema schema = parse("{\"type\": \"string\", \"pattern\": \"" + pattern + "\"}");
         assertThat(encode(schema, "\"" + valid + "\"")).isNotEmpty();
-        assertThatThrownBy(() -> encode(schema, "\"" + invalid + "\"")).isInstanceOf(Misfit.class);
+        assertThatThrownBy(() -> encode(schema, "\"" + invalid + "\""))
+                .isInstanceOf(SchemaViolation.class);
     }
 
     @Test
@@ -82,7 +83,7 @@ class JsonSchemaTest {
                     {"$ref": "classpath:logback.xml"} | classpath:logback.xml
                     {"pattern": "(a"} | pattern
                     """)
-    void whatIsNoSchemaIsRefusedWithItsPlace(String schema, String message) {
+    void anInvalidSchemaIsRejectedWithItsPosition(String schema, String message) {
         assertThatThrownBy(() -> parse(schema))
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining(message);
@@ -142,11 +143,11 @@ class JsonSchemaTest {
         ParsedSchema schema = SchemaParser.parse(source);
         assertThat(encode(schema, "{\"price\": 5}")).isNotEmpty();
         assertThatThrownBy(() -> encode(schema, "{\"price\": 5.5}"))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("price is 5.5");
         ParsedSchema wider = parse("{\"properties\": {\"price\": {\"type\": \"number\"}}}");
-        assertThat(wider.obstaclesToRead(schema)).isEmpty();
-        assertThat(schema.obstaclesToRead(wider)).hasSize(1);
+        assertThat(wider.incompatibilitiesWith(schema)).isEmpty();
+        assertThat(schema.incompatibilitiesWith(wider)).hasSize(1);
     }
 
     @ParameterizedTest
@@ -164,10 +165,11 @@ class JsonSchemaTest {
                     `` | missing
                     {"id": 1e999999999} | id
                     """)
-    void aRecordIsCheckedAndItsFaultsAreNamed(String record, String message) throws Exception {
+    void aRecordIsValidatedAndItsViolationsAreReported(String record, String message)
+            throws Exception {
         ParsedSchema schema = parse(ORDER);
         assertThatThrownBy(() -> encode(schema, record))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining(message);
     }
 
@@ -184,12 +186,12 @@ class JsonSchemaTest {
                     https://json-schema.org/draft/2020-12/schema | "prefixItems": [{"type": "string"}], "items": false | ["a"] | ["a", 1]
                     https://taffrail.example/own-dialect | "const": 5 | 5 | 6
                     """)
-    void allDraftsAreKnown(String draft, String rules, String fitting, String other)
+    void allDraftsAreSupported(String draft, String rules, String fitting, String other)
             throws Exception {
         ParsedSchema schema = parse("{\"$schema\": \"" + draft + "\", " + rules + "}");
         assertThat(encode(schema, fitting)).asString(UTF_8).isEqualTo(fitting);
-        assertThatThrownBy(() -> encode(schema, other)).isInstanceOf(Misfit.class);
-        assertThat(schema.obstaclesToRead(schema.normalized())).isEmpty();
+        assertThatThrownBy(() -> encode(schema, other)).isInstanceOf(SchemaViolation.class);
+        assertThat(schema.incompatibilitiesWith(schema.normalized())).isEmpty();
     }
 
     @Test
@@ -203,19 +205,19 @@ class JsonSchemaTest {
                 .asString(UTF_8)
                 .isEqualTo("{\"id\":1,\"more\":1.50}");
         assertThatThrownBy(() -> codec.decode(new byte[] {1}, 0, 1, Unions.PLAIN))
-                .isInstanceOf(Misfit.class);
+                .isInstanceOf(SchemaViolation.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"^(?!x)(a+)+$", "^(a|a)*(?=b)$", "((a{900}){900}){900}b", "(a*)*b"})
-    void aPatternCannotTakeForEver(String pattern) throws Exception {
+    void patternMatchingHasATimeLimit(String pattern) throws Exception {
         ParsedSchema schema = parse("{\"type\": \"string\", \"pattern\": \"" + pattern + "\"}");
         assertThatThrownBy(() -> encode(schema, "\"" + "a".repeat(50_000) + "!\""))
-                .isInstanceOf(Misfit.class);
+                .isInstanceOf(SchemaViolation.class);
     }
 
     @Test
-    void deepAndEndlessSchemasAndRecordsAreBounded() throws Exception {
+    void deepAndRecursiveSchemasAndRecordsAreLimited() throws Exception {
         assertThatThrownBy(() -> parse("{\"not\":".repeat(100_000)))
                 .isInstanceOf(InvalidSchema.class);
         ParsedSchema deep =
@@ -223,21 +225,21 @@ class JsonSchemaTest {
                         "{\"properties\":{\"a\":".repeat(180)
                                 + "{\"type\":\"integer\"}"
                                 + "}}".repeat(180));
-        assertThat(deep.obstaclesToRead(parse("{}"))).isNotEmpty();
+        assertThat(deep.incompatibilitiesWith(parse("{}"))).isNotEmpty();
         ParsedSchema itself = parse("{\"$ref\": \"#\"}");
-        assertThatThrownBy(() -> encode(itself, "1")).isInstanceOf(Misfit.class);
-        assertThat(itself.obstaclesToRead(itself)).isEmpty();
+        assertThatThrownBy(() -> encode(itself, "1")).isInstanceOf(SchemaViolation.class);
+        assertThat(itself.incompatibilitiesWith(itself)).isEmpty();
         ParsedSchema manyWays =
                 parse(
                         "{\"anyOf\": [{\"items\": {\"$ref\": \"#\"}, \"type\": \"array\"}, {\"items\": {\"$ref\": \"#\"}, \"type\": \"array\"}]}");
         assertThatThrownBy(() -> encode(manyWays, "[".repeat(60) + "1" + "]".repeat(60)))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("too many steps");
-        assertThat(manyWays.obstaclesToRead(manyWays)).isEmpty();
+        assertThat(manyWays.incompatibilitiesWith(manyWays)).isEmpty();
     }
 
     @Test
-    void definitionsThatUseEachOtherTwiceDoNotGrowWithoutABound() throws Exception {
+    void repeatedlyReferencedDefinitionsDoNotExpandWithoutLimit() throws Exception {
         for (String keyword : List.of("anyOf", "allOf", "oneOf")) {
             StringBuilder definitions =
                     new StringBuilder("\"a0\": {\"not\": {\"type\": \"string\"}}");
@@ -259,17 +261,18 @@ class JsonSchemaTest {
                             "{\"$ref\": \"#/definitions/a60\", \"definitions\": {"
                                     + definitions
                                     + "}}");
-            assertThat(schema.obstaclesToRead(parse("{\"enum\": [1, [[1]], \"x\"]}"))).isNotNull();
-            assertThat(parse("{\"type\": \"integer\"}").obstaclesToRead(schema)).isNotEmpty();
+            assertThat(schema.incompatibilitiesWith(parse("{\"enum\": [1, [[1]], \"x\"]}")))
+                    .isNotNull();
+            assertThat(parse("{\"type\": \"integer\"}").incompatibilitiesWith(schema)).isNotEmpty();
             try {
                 encode(schema, "1");
-            } catch (Misfit e) {
+            } catch (SchemaViolation e) {
                 assertThat(e.getMessage()).isNotBlank();
             }
         }
     }
 
-    private static byte[] encode(ParsedSchema schema, String json) throws Misfit {
+    private static byte[] encode(ParsedSchema schema, String json) throws SchemaViolation {
         byte[] bytes = json.getBytes(UTF_8);
         return schema.codec().encode(bytes, 0, bytes.length, 0);
     }
@@ -302,8 +305,9 @@ class JsonSchemaTest {
                                                 "billing/id.json", "{\"type\":\"integer\"}"))));
 
         assertThat(encode(schema, "{\"a\":\"x\",\"b\":7}")).isNotEmpty();
-        assertThatThrownBy(() -> encode(schema, "{\"b\":\"x\"}")).isInstanceOf(Misfit.class);
-        assertThatThrownBy(() -> encode(schema, "{\"a\":7}")).isInstanceOf(Misfit.class);
+        assertThatThrownBy(() -> encode(schema, "{\"b\":\"x\"}"))
+                .isInstanceOf(SchemaViolation.class);
+        assertThatThrownBy(() -> encode(schema, "{\"a\":7}")).isInstanceOf(SchemaViolation.class);
     }
 
     @Test
@@ -311,7 +315,7 @@ class JsonSchemaTest {
         ParsedSchema schema = SchemaParser.parse(SchemaSource.of(SchemaType.JSON, "{}"));
 
         assertThatThrownBy(() -> encode(schema, "[{\"total\":90,\"total\":1}]"))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("total");
     }
 }

@@ -25,7 +25,7 @@ class LargeRecordsTest {
             """;
 
     /** More objects than the limit allows with the heap of this test. */
-    private static final int TOO_MANY = (int) (Bounds.TREE_BYTES_MAX / 150);
+    private static final int TOO_MANY = (int) (CodecLimits.TREE_BYTES_MAX / 150);
 
     @ParameterizedTest
     @CsvSource(
@@ -71,7 +71,8 @@ class LargeRecordsTest {
         RecordCodec codec = codec(type, type == SchemaType.JSON ? "{}" : NESTED);
 
         assertThatThrownBy(() -> encode(codec, "{\"trees\":[" + "{},".repeat(TOO_MANY) + "{}]}"))
-                .isInstanceOfSatisfying(Misfit.class, e -> assertThat(e.isTooLarge()).isTrue())
+                .isInstanceOfSatisfying(
+                        SchemaViolation.class, e -> assertThat(e.isTooLarge()).isTrue())
                 .hasMessageContaining("TAFFRAIL_HEAP");
     }
 
@@ -105,7 +106,7 @@ class LargeRecordsTest {
                                 .formatted(keyword, keyword, required));
 
         assertThatThrownBy(() -> encode(codec, "[" + "{},".repeat(100) + "{}]"))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("[0]: required property 'column0'");
     }
 
@@ -118,14 +119,15 @@ class LargeRecordsTest {
         String numbers = "[" + "1,".repeat(100);
 
         assertThat(encode(codec, numbers + "1]")).hasSize(203);
-        assertThatThrownBy(() -> encode(codec, numbers + "\"a\"]")).isInstanceOf(Misfit.class);
+        assertThatThrownBy(() -> encode(codec, numbers + "\"a\"]"))
+                .isInstanceOf(SchemaViolation.class);
     }
 
     private static RecordCodec codec(SchemaType type, String schema) throws InvalidSchema {
         return SchemaParser.parse(SchemaSource.of(type, schema)).codec();
     }
 
-    private static byte[] encode(RecordCodec codec, String json) throws Misfit {
+    private static byte[] encode(RecordCodec codec, String json) throws SchemaViolation {
         byte[] bytes = json.getBytes(UTF_8);
         return codec.encode(bytes, 0, bytes.length, 0);
     }

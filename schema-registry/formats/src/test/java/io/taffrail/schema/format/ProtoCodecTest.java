@@ -34,7 +34,7 @@ class ProtoCodecTest {
             """;
 
     @Test
-    void recordsAreWhatProtobufItselfMakesOfThem() throws Exception {
+    void recordsMatchProtobufsOwnEncoding() throws Exception {
         String schema =
                 Base64.getEncoder()
                         .encodeToString(ApiProto.getDescriptor().toProto().toByteArray());
@@ -60,7 +60,7 @@ class ProtoCodecTest {
     }
 
     @Test
-    void jsonMayHaveNamesOfFieldsInBothForms() throws Exception {
+    void jsonAcceptsBothFormsOfFieldNames() throws Exception {
         RecordCodec codec = codec(ORDER);
         byte[] json =
                 "x{\"customer_name\": \"A\", \"id\": \"5\", \"kind\": \"PAID\", \"at\": \"1970-01-01T00:00:01Z\"}"
@@ -95,12 +95,12 @@ class ProtoCodecTest {
         assertThat(decode(codec, 6, 0, 0, 0, 8, 1))
                 .isEqualTo("{\"@type\":\"shop.Order.Item.Part\",\"isNew\":true}");
         assertThatThrownBy(() -> decode(codec, 2, 4))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("message 2 of 2");
-        assertThatThrownBy(() -> decode(codec, 1)).isInstanceOf(Misfit.class);
+        assertThatThrownBy(() -> decode(codec, 1)).isInstanceOf(SchemaViolation.class);
         assertThat(decode(codec)).startsWith("{\"id\":\"0\"");
         assertThatThrownBy(() -> decode(codec, 0, 8))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("shop.Order");
     }
 
@@ -135,9 +135,9 @@ class ProtoCodecTest {
                     {"name": "a"} | name is unknown
                     {"@type": "shop.Gone"} | @type is "shop.Gone"
                     """)
-    void whatDoesNotFitIsNamedWithItsPlace(String json, String message) {
+    void aViolationIsReportedWithItsPath(String json, String message) {
         assertThatThrownBy(() -> encode(codec(ORDER), json))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining(message);
     }
 
@@ -152,26 +152,26 @@ class ProtoCodecTest {
     @Test
     void aStoredTimestampOutOfRangeIsADecodeError() {
         assertThatThrownBy(() -> decode(codec(ORDER), 0, 42, 7, 8, 255, 255, 255, 255, 255, 127))
-                .isInstanceOf(Misfit.class);
+                .isInstanceOf(SchemaViolation.class);
     }
 
     @Test
     void requiredFieldsAreNamedWhenTheyAreMissing() {
         assertThatThrownBy(() -> encode(codec("message M { required int32 a = 1; }"), "{}"))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessage("the record is missing a");
         assertThatThrownBy(() -> encode(codec("enum E { A = 0; }"), "{}"))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("no message");
     }
 
     @Test
-    void fewBytesCannotAskForMuchMemoryOrAllOfTheStack() throws Exception {
+    void smallInputCannotExhaustTheHeapOrTheStack() throws Exception {
         assertThatThrownBy(() ->
                         encode(codec(ORDER), "{\"next\":".repeat(150) + "{}" + "}".repeat(150)))
-                .isInstanceOf(Misfit.class);
+                .isInstanceOf(SchemaViolation.class);
         assertThatThrownBy(() -> encode(codec(ORDER), "{\"next\":".repeat(100_000)))
-                .isInstanceOf(Misfit.class);
+                .isInstanceOf(SchemaViolation.class);
         StringBuilder wide =
                 new StringBuilder(
                         "syntax = \"proto3\"; message M { repeated W w = 1; } message W {");
@@ -188,12 +188,12 @@ class ProtoCodecTest {
             record[i] = 10;
         }
         assertThatThrownBy(() -> codec.decode(record, 0, record.length, Unions.PLAIN))
-                .isInstanceOf(Misfit.class)
+                .isInstanceOf(SchemaViolation.class)
                 .hasMessageContaining("bytes as JSON");
     }
 
     @Test
-    void anyBytesAreReadOrRefused() throws Exception {
+    void arbitraryBytesAreDecodedOrRejected() throws Exception {
         long seed = Long.getLong("seed", 28);
         Random random = new Random(seed);
         RecordCodec codec = codec(ORDER);
@@ -208,14 +208,14 @@ class ProtoCodecTest {
             try {
                 codec.decode(damaged, 0, damaged.length, Unions.PLAIN);
                 read++;
-            } catch (Misfit e) {
+            } catch (SchemaViolation e) {
                 assertThat(e.getMessage()).as("seed %d", seed).isNotBlank();
             }
         }
         assertThat(read).isPositive();
     }
 
-    private static String decode(RecordCodec codec, int... bytes) throws Misfit {
+    private static String decode(RecordCodec codec, int... bytes) throws SchemaViolation {
         byte[] record = new byte[bytes.length];
         for (int i = 0; i < bytes.length; i++) {
             record[i] = (byte) bytes[i];
@@ -223,7 +223,7 @@ class ProtoCodecTest {
         return new String(codec.decode(record, 0, record.length, Unions.PLAIN), UTF_8);
     }
 
-    private static byte[] encode(RecordCodec codec, String json) throws Misfit {
+    private static byte[] encode(RecordCodec codec, String json) throws SchemaViolation {
         byte[] bytes = json.getBytes(UTF_8);
         return codec.encode(bytes, 0, bytes.length, 0);
     }

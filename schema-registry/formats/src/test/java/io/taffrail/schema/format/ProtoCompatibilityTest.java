@@ -68,7 +68,8 @@ class ProtoCompatibilityTest {
                     a new message within | message I { int32 x = 1; } | string a = 1; | yes | no
                     an enum within | enum I { Z = 0; Y = 1; } | enum I { Z = 0; } | yes | yes
                     """)
-    void messagesReadEachOther(String why, String one, String other, String reads, String isRead)
+    void messageCompatibilityFollowsTheUpdateRules(
+            String why, String one, String other, String reads, String isRead)
             throws InvalidSchema {
         String first = FILE.formatted(one);
         String second = FILE.formatted(other);
@@ -88,7 +89,7 @@ class ProtoCompatibilityTest {
     }
 
     @Test
-    void requiredFieldsStayForEver() throws InvalidSchema {
+    void requiredFieldsCannotBeRemoved() throws InvalidSchema {
         String required = "message M { required int32 a = 1; }";
         assertThat(reads(required, "message M {}")).isEqualTo("no");
         assertThat(reads("message M {}", required)).isEqualTo("no");
@@ -102,17 +103,18 @@ class ProtoCompatibilityTest {
     }
 
     @Test
-    void anObstacleNamesTheFieldAndBothSides() throws InvalidSchema {
+    void anIncompatibilityNamesTheFieldAndBothSides() throws InvalidSchema {
         assertThat(
                         proto(FILE.formatted("A a = 1; repeated int32 b = 2;"))
-                                .obstaclesToRead(proto(FILE.formatted("B a = 1; string b = 2;"))))
+                                .incompatibilitiesWith(
+                                        proto(FILE.formatted("B a = 1; string b = 2;"))))
                 .containsExactly(
                         "M.a (number 1): the reader has the message A, the writer the message B",
                         "M.b (number 2): the reader has repeated int32, the writer string");
     }
 
     private static String reads(String reader, String writer) throws InvalidSchema {
-        return proto(reader).obstaclesToRead(proto(writer)).isEmpty() ? "yes" : "no";
+        return proto(reader).incompatibilitiesWith(proto(writer)).isEmpty() ? "yes" : "no";
     }
 
     private static ParsedSchema proto(String text) throws InvalidSchema {

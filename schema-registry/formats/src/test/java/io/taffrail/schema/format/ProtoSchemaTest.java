@@ -39,7 +39,7 @@ class ProtoSchemaTest {
             """;
 
     @Test
-    void theTextHasOneLayout() throws InvalidSchema {
+    void theTextHasACanonicalLayout() throws InvalidSchema {
         String text = parse(ORDER).text();
         assertThat(text)
                 .isEqualTo(
@@ -97,7 +97,7 @@ class ProtoSchemaTest {
     }
 
     @Test
-    void theNormalFormHasOneOrderAndFullNames() throws InvalidSchema {
+    void theNormalizedFormHasAFixedOrderAndQualifiedNames() throws InvalidSchema {
         String one =
                 "syntax = \"proto3\"; package p; message M { A b = 2; map<string, A> a = 1; } message A {}";
         String other =
@@ -110,7 +110,7 @@ class ProtoSchemaTest {
     }
 
     @Test
-    void otherFormsAreAsClientsExpectThem() throws Exception {
+    void otherFormatsMatchWhatClientsExpect() throws Exception {
         ParsedSchema schema = parse(ORDER);
         FileDescriptorProto file =
                 FileDescriptorProto.parseFrom(
@@ -127,7 +127,7 @@ class ProtoSchemaTest {
     }
 
     @Test
-    void whatClientsRegisterAsADescriptorIsKeptWhole() throws Exception {
+    void aSchemaRegisteredAsADescriptorLosesNothing() throws Exception {
         for (FileDescriptor file :
                 List.of(
                         StructProto.getDescriptor(),
@@ -141,7 +141,7 @@ class ProtoSchemaTest {
                             Base64.getDecoder().decode(schema.formatted("serialized")));
             assertThat(kept.toBuilder().setName(given.getName()).build()).isEqualTo(given);
             assertThat(parse(schema.text()).text()).isEqualTo(schema.text());
-            assertThat(schema.obstaclesToRead(parse(schema.normalized().text()))).isEmpty();
+            assertThat(schema.incompatibilitiesWith(parse(schema.normalized().text()))).isEmpty();
         }
     }
 
@@ -193,7 +193,7 @@ class ProtoSchemaTest {
                 "confluent/meta",
                 "confluent/type/decimal"
             })
-    void someFilesAreKnownWithoutAReference(String file) throws InvalidSchema {
+    void wellKnownFilesNeedNoReference(String file) throws InvalidSchema {
         assertThat(parse("import \"" + file + ".proto\"; message M {}").text()).contains(file);
     }
 
@@ -211,14 +211,14 @@ class ProtoSchemaTest {
                     abc | neither
                     `` | empty
                     """)
-    void whatIsNoSchemaIsRefusedWithItsReason(String text, String message) {
+    void anInvalidSchemaIsRejectedWithTheReason(String text, String message) {
         assertThatThrownBy(() -> parse(text))
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining(message);
     }
 
     @Test
-    void deepSchemasAreRefused() {
+    void deepSchemasAreRejected() {
         assertThatThrownBy(() -> parse("message M {".repeat(50_000) + "}".repeat(50_000)))
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining("deep");

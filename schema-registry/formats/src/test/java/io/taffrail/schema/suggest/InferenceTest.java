@@ -36,7 +36,7 @@ class InferenceTest {
     }
 
     @Test
-    void numbersAreWholeOnlyWhereAllAre() throws NoSuggestion {
+    void aNumberIsAnIntegerOnlyIfAllValuesAre() throws NoSuggestion {
         assertThat(fields("{'a':1,'b':1}", "{'a':2,'b':1.5}"))
                 .isEqualTo("{'name':'a','type':'long'},{'name':'b','type':'double'}");
         assertThat(fields("{'a':18446744073709551615}"))
@@ -45,7 +45,7 @@ class InferenceTest {
     }
 
     @Test
-    void textsAreTimesOrUuidsOnlyWhereAllAre() throws NoSuggestion {
+    void aStringIsATimeOrUuidOnlyIfAllValuesAre() throws NoSuggestion {
         assertThat(
                         fields(
                                 "{'at':'2026-01-31T12:30:00.123456Z','day':'2026-01-31',"
@@ -64,7 +64,7 @@ class InferenceTest {
     }
 
     @Test
-    void anOffsetThatATimestampLosesIsNamed() throws NoSuggestion {
+    void theLossOfATimestampsUtcOffsetIsNoted() throws NoSuggestion {
         String record = "{'at':'2026-01-31T12:30:00+02:00'}";
         assertThat(suggest(null, record).notes())
                 .containsExactly(
@@ -83,7 +83,7 @@ class InferenceTest {
     }
 
     @Test
-    void typesOfTheSameNameAreToldApart() throws NoSuggestion {
+    void typesWithTheSameNameAreDistinguished() throws NoSuggestion {
         assertThat(fields("{'from':{'address':{'a':1}},'to':{'address':{'b':1}}}"))
                 .contains("'name':'Address'", "'name':'ToAddress'");
     }
@@ -113,7 +113,7 @@ class InferenceTest {
     }
 
     @Test
-    void namesThatAvroDoesNotHaveNeedAJsonSchema() throws NoSuggestion {
+    void namesThatAreInvalidInAvroNeedAJsonSchema() throws NoSuggestion {
         Suggestion found = suggest(null, "{'order-id':1,'at':'2026-01-31T12:30:00Z'}");
         assertThat(found.type()).isEqualTo(SchemaType.JSON);
         assertThat(found.text().replace('"', '\''))
@@ -132,7 +132,7 @@ class InferenceTest {
     }
 
     @Test
-    void whatIsNotJsonIsLeftOut() throws NoSuggestion {
+    void recordsThatAreNotJsonAreSkipped() throws NoSuggestion {
         var inference = new Inference();
         assertThat(inference.add("hello".getBytes(StandardCharsets.UTF_8))).isFalse();
         assertThat(inference.add(new byte[] {0, 0, 0, 0, 7, 2})).isFalse();

@@ -19,7 +19,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Whatever the records are, each of them fits what is suggested. {@code -Dseed=} repeats one. */
+/**
+ * The suggested schema must match every record that it was inferred from. Repeat a run with {@code
+ * -Dseed=}.
+ */
 @Tag("slow")
 class RandomRecordsTest {
 
@@ -27,7 +30,7 @@ class RandomRecordsTest {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     @Test
-    void eachRecordFitsTheSuggestion() throws Exception {
+    void eachRecordMatchesTheSuggestion() throws Exception {
         Long given = Long.getLong("seed");
         long first = given == null ? 1 : given;
         long last = given == null ? SEEDS : given;
@@ -56,7 +59,7 @@ class RandomRecordsTest {
         return inference.suggest("random", type);
     }
 
-    /** A program that writes records of one kind, with all that programs do. */
+    /** Simulates a producer of one kind of record, with the variations of real programs. */
     private static final class Producer {
 
         private static final String[] NAMES = {
@@ -65,7 +68,7 @@ class RandomRecordsTest {
 
         private final Random random;
 
-        /** Chosen once, so that the records of one program resemble each other. */
+        /** Chosen once, so that the records of one producer resemble each other. */
         private final long habits;
 
         Producer(Random random) {
@@ -82,7 +85,7 @@ class RandomRecordsTest {
             return records;
         }
 
-        /** The same for the same place in all records. */
+        /** A random choice that is the same for a path in all records. */
         private int habit(String path, int bound) {
             return new Random(habits ^ path.hashCode()).nextInt(bound);
         }

@@ -11,7 +11,7 @@ import io.taffrail.schema.RegistryEntry.SchemaWritten;
 import io.taffrail.schema.RegistryEntry.SubjectDeleted;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
-import io.taffrail.schema.rules.Change.Decision;
+import io.taffrail.schema.rules.RegistryChange.Decision;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,18 +28,18 @@ public final class Deletions {
     /**
      * @param wanted null for the latest version
      */
-    public static Change<Integer> version(
+    public static RegistryChange<Integer> version(
             String subject, @Nullable Integer wanted, boolean isPermanent) {
         return (image, nowMs) -> {
             RegisteredSchema schema = find(image, subject, wanted);
             if (schema.isDeleted() && !isPermanent) {
-                throw Refusal.versionDeleted(subject, schema.version());
+                throw RegistryException.versionDeleted(subject, schema.version());
             }
             requireWritable(image, subject);
             requireUnused(image, List.of(schema));
             if (isPermanent) {
                 if (!schema.isDeleted()) {
-                    throw Refusal.versionNotDeleted(subject, schema.version());
+                    throw RegistryException.versionNotDeleted(subject, schema.version());
                 }
                 return new Decision<>(removal(image, List.of(schema)), schema.version());
             }
@@ -59,55 +59,57 @@ public final class Deletions {
     private static RegisteredSchema find(
             RegistryImage image, String subject, @Nullable Integer wanted) {
         if (image.versions(subject).isEmpty()) {
-            throw Refusal.unknownSubject(subject);
+            throw RegistryException.unknownSubject(subject);
         }
         RegisteredSchema schema =
                 wanted == null ? image.latest(subject) : image.versions(subject).get(wanted);
         if (schema == null) {
-            throw wanted == null ? Refusal.unknownSubject(subject) : Refusal.unknownVersion(wanted);
+            throw wanted == null
+                    ? RegistryException.unknownSubject(subject)
+                    : RegistryException.unknownVersion(wanted);
         }
         return schema;
     }
 
     /** Returns the deleted versions. */
-    public static Change<List<Integer>> subject(String subject, boolean isPermanent) {
+    public static RegistryChange<List<Integer>> subject(String subject, boolean isPermanent) {
         return (image, _) -> {
             Collection<RegisteredSchema> all = image.versions(subject).values();
             if (all.isEmpty()) {
-                throw Refusal.unknownSubject(subject);
+                throw RegistryException.unknownSubject(subject);
             }
             boolean isDeleted = !image.hasSubject(subject);
             if (isDeleted && !isPermanent) {
-                throw Refusal.subjectDeleted(subject);
+                throw RegistryException.subjectDeleted(subject);
             }
             requireWritable(image, subject);
             List<RegisteredSchema> versions =
                     all.stream().filter(each -> isPermanent || !each.isDeleted()).toList();
             requireUnused(image, versions);
-            List<Integer> answer = versions.stream().map(RegisteredSchema::version).toList();
+            List<Integer> response = versions.stream().map(RegisteredSchema::version).toList();
             if (isPermanent) {
                 if (!isDeleted) {
-                    throw Refusal.subjectNotDeleted(subject);
+                    throw RegistryException.subjectNotDeleted(subject);
                 }
-                return new Decision<>(removal(image, versions), answer);
+                return new Decision<>(removal(image, versions), response);
             }
             List<RegistryEntry> entries = new ArrayList<>();
             // Compaction keeps only this record, so it must cover the versions that earlier records
             // deleted.
             entries.add(new SubjectDeleted(subject, image.versions(subject).lastKey()));
             entries.addAll(withoutSettings(image, subject));
-            return new Decision<>(entries, answer);
+            return new Decision<>(entries, response);
         };
     }
 
     /** A context can be deleted only when it has no subjects. */
-    public static Change<String> context(String context) {
+    public static RegistryChange<String> context(String context) {
         return (image, _) -> {
             boolean isUsed =
                     image.subjects().stream()
                             .anyMatch(each -> Subject.parse(each).context().equals(context));
             if (isUsed) {
-                throw Refusal.contextNotEmpty(context);
+                throw RegistryException.contextNotEmpty(context);
             }
             return new Decision<>(
                     image.contexts().contains(context)
@@ -119,7 +121,7 @@ public final class Deletions {
 
     static void requireWritable(RegistryImage image, @Nullable String subject) {
         if (Scope.mode(image, subject).isReadOnly()) {
-            throw Refusal.notPermitted(
+            throw RegistryException.notPermitted(
                     (subject == null ? "The registry" : "Subject " + subject)
                             + " is in read-only mode");
         }
@@ -129,11 +131,12 @@ public final class Deletions {
     private static void requireUnused(RegistryImage image, List<RegisteredSchema> deleted) {
         for (RegisteredSchema schema : deleted) {
             List<RegisteredSchema> users =
-                    image.usersOf(schema).stream()
+                    image.referrersOf(schema).stream()
                             .filter(user -> !user.isDeleted() && !deleted.contains(user))
                             .toList();
             if (!users.isEmpty()) {
-                throw Refusal.referenced(schema.subject(), schema.version(), users, false);
+                throw RegistryException.referenced(
+                        schema.subject(), schema.version(), users, false);
             }
         }
     }

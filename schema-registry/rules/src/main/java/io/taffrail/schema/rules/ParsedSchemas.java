@@ -10,7 +10,7 @@ import java.util.Map;
 /** Caches recently parsed schemas, because the same ones are parsed repeatedly. */
 public final class ParsedSchemas implements Parsing.Parser {
 
-    private static final int REMEMBERED_MAX = 1_000;
+    private static final int CACHED_MAX = 1_000;
 
     /**
      * @param isNew whether it was validated with the rules for new schemas
@@ -23,7 +23,7 @@ public final class ParsedSchemas implements Parsing.Parser {
 
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<Key, ParsedSchema> eldest) {
-                    return size() > REMEMBERED_MAX;
+                    return size() > CACHED_MAX;
                 }
             };
 

@@ -1,9 +1,9 @@
 package io.taffrail.schema.rules;
 
-import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.SchemaReference;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.InvalidSchema;
@@ -57,7 +57,7 @@ public final class Parsing {
             return mayBeInlined
                     ? sent.text().equals(parse(image, schema).formatted("resolved"))
                     : schema.content().hasDefinitionOf(sent);
-        } catch (Refusal _) {
+        } catch (RegistryException _) {
             // An earlier release may have removed a reference.
             return false;
         }
@@ -92,8 +92,8 @@ public final class Parsing {
         return new SchemaSource(content.type(), content.text(), List.copyOf(known.values()));
     }
 
-    private static Refusal invalid(SchemaContent content, InvalidSchema e) {
-        return Refusal.invalidSchema(
+    private static RegistryException invalid(SchemaContent content, InvalidSchema e) {
+        return RegistryException.invalidSchema(
                 "Invalid schema of type " + content.type() + ", details: " + e.getMessage());
     }
 
@@ -101,15 +101,15 @@ public final class Parsing {
     private static void gather(
             RegistryImage image,
             String context,
-            List<Reference> references,
+            List<SchemaReference> references,
             Map<String, NamedText> known,
             Set<RegisteredSchema> enclosing) {
-        for (Reference reference : references) {
+        for (SchemaReference reference : references) {
             if (known.containsKey(reference.name())) {
                 continue;
             }
             if (known.size() + enclosing.size() >= REFERENCES_MAX) {
-                throw Refusal.invalidSchema(
+                throw RegistryException.invalidSchema(
                         "the schema has more than "
                                 + REFERENCES_MAX
                                 + " direct and indirect references: split it");
@@ -117,7 +117,7 @@ public final class Parsing {
             Subject subject = Subject.within(context, reference.subject());
             RegisteredSchema used = image.versions(subject.text()).get(reference.version());
             if (used == null) {
-                throw Refusal.invalidSchema(
+                throw RegistryException.invalidSchema(
                         "No schema reference found for subject \""
                                 + subject
                                 + "\" and version "
@@ -125,7 +125,7 @@ public final class Parsing {
                                 + ": register it first");
             }
             if (!enclosing.add(used)) {
-                throw Refusal.invalidSchema(
+                throw RegistryException.invalidSchema(
                         "version "
                                 + used.version()
                                 + " of subject "

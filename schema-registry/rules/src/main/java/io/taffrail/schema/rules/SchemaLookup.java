@@ -33,6 +33,7 @@ public final class SchemaLookup {
 
     /**
      * The version of the subject that has this text.
+     *
      * @throws Refusal if there is none
      */
     public RegisteredSchema find(
@@ -44,7 +45,7 @@ public final class SchemaLookup {
         String name = subject.text();
         boolean isKnown = isDeletedToo ? !image.versions(name).isEmpty() : image.hasSubject(name);
         if (!isKnown) {
-            throw Refusal.unknownSubject(name);
+            throw RegistryException.unknownSubject(name);
         }
         ParsedSchema parsed = parse(image, subject, request, isNormalized);
         var wanted =
@@ -60,12 +61,13 @@ public final class SchemaLookup {
                         parsing.hasDefinition(image, each, wanted)
                                 && request.contract().matches(each))
                 .reduce((_, later) -> later)
-                .orElseThrow(Refusal::unknownSchema);
+                .orElseThrow(RegistryException::unknownSchema);
     }
 
     /**
      * The schema with the id, or null. Without a context, the default context is searched first,
      * and then the others.
+     *
      * @param within the context, or a preferred subject; null for any
      */
     public static @Nullable RegisteredSchema byId(

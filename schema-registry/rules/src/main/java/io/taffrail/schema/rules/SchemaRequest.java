@@ -1,10 +1,10 @@
 package io.taffrail.schema.rules;
 
 import io.taffrail.schema.DataContract;
-import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.SchemaReference;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import java.util.List;
@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A schema as a client sends it.
+ *
  * @param text may be null if only the metadata or rules of the latest version change
  * @param id the requested id, in import mode
  * @param version the requested version
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record SchemaRequest(
         @Nullable String text,
         SchemaType type,
-        List<Reference> references,
+        List<SchemaReference> references,
         @Nullable String metadata,
         @Nullable String ruleSet,
         @Nullable Integer id,
@@ -42,18 +43,19 @@ public record SchemaRequest(
      * schema of the given subject.
      */
     SchemaRequest pinned(RegistryImage image, Subject user) {
-        List<Reference> pinned =
+        List<SchemaReference> pinned =
                 references.stream().map(each -> pin(image, user.text(), each)).toList();
         return new SchemaRequest(text, type, pinned, metadata, ruleSet, id, version);
     }
 
-    private static Reference pin(RegistryImage image, String user, Reference reference) {
+    private static SchemaReference pin(
+            RegistryImage image, String user, SchemaReference reference) {
         if (reference.isPinned()) {
-            return new Reference(reference.name(), reference.subject(), reference.version());
+            return new SchemaReference(reference.name(), reference.subject(), reference.version());
         }
         String subject = reference.subjectFrom(user);
         if (subject.equals(user)) {
-            throw Refusal.invalidSchema(
+            throw RegistryException.invalidSchema(
                     "the reference "
                             + reference.name()
                             + " names the latest version of the schema's own subject: specify a version number");
@@ -61,7 +63,7 @@ public record SchemaRequest(
         RegisteredSchema latest = image.latest(subject);
         return latest == null
                 ? reference
-                : new Reference(reference.name(), reference.subject(), latest.version());
+                : new SchemaReference(reference.name(), reference.subject(), latest.version());
     }
 
     boolean hasText() {
@@ -73,7 +75,7 @@ public record SchemaRequest(
      */
     SchemaContent content() {
         if (text == null || text.isBlank()) {
-            throw Refusal.invalidSchema(
+            throw RegistryException.invalidSchema(
                     "Empty schema: send it as a string in the \"schema\" field");
         }
         return new SchemaContent(type, text, references, metadata, ruleSet);

@@ -29,25 +29,25 @@ public final class Scope {
         Compatibility compatibility = null;
         Boolean normalize = null;
         String alias = null;
-        var further = new TreeMap<String, String>();
-        for (SubjectConfig each : places(subject, image::config)) {
+        var additional = new TreeMap<String, String>();
+        for (SubjectConfig each : inPrecedenceOrder(subject, image::config)) {
             compatibility = compatibility == null ? each.compatibility() : compatibility;
             normalize = normalize == null ? each.normalize() : normalize;
             alias = alias == null ? each.alias() : alias;
-            each.further().forEach(further::putIfAbsent);
+            each.additional().forEach(additional::putIfAbsent);
         }
         return new SubjectConfig(
                 compatibility == null ? DEFAULT_COMPATIBILITY : compatibility,
                 normalize,
                 alias,
-                further);
+                additional);
     }
 
     public static Mode mode(RegistryImage image, @Nullable String subject) {
         if (image.mode(null) == Mode.READONLY_OVERRIDE) {
             return Mode.READONLY_OVERRIDE;
         }
-        List<Mode> modes = places(subject, image::mode);
+        List<Mode> modes = inPrecedenceOrder(subject, image::mode);
         return modes.isEmpty() ? DEFAULT_MODE : modes.getFirst();
     }
 
@@ -57,7 +57,7 @@ public final class Scope {
         if (subject != null) {
             return own;
         }
-        SubjectConfig known = own == null ? SubjectConfig.NOTHING : own;
+        SubjectConfig known = own == null ? SubjectConfig.EMPTY : own;
         return known.compatibility() == null ? known.with(DEFAULT_COMPATIBILITY) : known;
     }
 
@@ -70,7 +70,7 @@ public final class Scope {
         return own == null && subject == null ? DEFAULT_MODE : own;
     }
 
-    private static <T> List<T> places(
+    private static <T> List<T> inPrecedenceOrder(
             @Nullable String subject, Function<@Nullable String, @Nullable T> of) {
         List<T> found = new ArrayList<>();
         if (subject != null) {

@@ -7,7 +7,7 @@ import io.taffrail.schema.RegistryEntry.ModeWritten;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
-import io.taffrail.schema.rules.Change.Decision;
+import io.taffrail.schema.rules.RegistryChange.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -22,11 +22,12 @@ public final class SettingChanges {
      * Settings that are null in the request are unchanged. An empty alias, or JSON null, removes a
      * setting.
      */
-    public static Change<SubjectConfig> config(@Nullable String subject, SubjectConfig wanted) {
+    public static RegistryChange<SubjectConfig> config(
+            @Nullable String subject, SubjectConfig wanted) {
         return (image, _) -> {
             Deletions.requireWritable(image, subject);
             SubjectConfig known = image.config(subject);
-            SubjectConfig next = merged(known == null ? SubjectConfig.NOTHING : known, wanted);
+            SubjectConfig next = merged(known == null ? SubjectConfig.EMPTY : known, wanted);
             return new Decision<>(
                     next.equals(known) ? List.of() : List.of(new ConfigWritten(subject, next)),
                     next);
@@ -34,24 +35,24 @@ public final class SettingChanges {
     }
 
     private static SubjectConfig merged(SubjectConfig known, SubjectConfig wanted) {
-        var further = new TreeMap<>(known.further());
-        further.putAll(wanted.further());
-        further.values().removeIf("null"::equals);
+        var additional = new TreeMap<>(known.additional());
+        additional.putAll(wanted.additional());
+        additional.values().removeIf("null"::equals);
         String alias = wanted.alias() == null ? known.alias() : wanted.alias();
         return new SubjectConfig(
                 wanted.compatibility() == null ? known.compatibility() : wanted.compatibility(),
                 wanted.normalize() == null ? known.normalize() : wanted.normalize(),
                 alias == null || alias.isEmpty() ? null : alias,
-                further);
+                additional);
     }
 
     /** Returns the previous settings. */
-    public static Change<SubjectConfig> withoutConfig(@Nullable String subject) {
+    public static RegistryChange<SubjectConfig> withoutConfig(@Nullable String subject) {
         return (image, _) -> {
             Deletions.requireWritable(image, subject);
             SubjectConfig known = Scope.ownConfig(image, subject);
             if (known == null) {
-                throw Refusal.unknownSubject(String.valueOf(subject));
+                throw RegistryException.unknownSubject(String.valueOf(subject));
             }
             return new Decision<>(
                     image.config(subject) == null
@@ -64,12 +65,13 @@ public final class SettingChanges {
     /**
      * @param isForced whether to allow an import although schemas already exist
      */
-    public static Change<Mode> mode(@Nullable String subject, Mode wanted, boolean isForced) {
+    public static RegistryChange<Mode> mode(
+            @Nullable String subject, Mode wanted, boolean isForced) {
         return (image, _) -> {
             List<RegistryEntry> entries = new ArrayList<>();
             boolean beginsImport = wanted == Mode.IMPORT && Scope.mode(image, subject) != wanted;
             if (beginsImport && !isForced && image.hasAnySubject(subject)) {
-                throw Refusal.notPermitted(
+                throw RegistryException.notPermitted(
                         "Cannot import since found existing subjects: delete them, or add"
                                 + " force=true");
             }
@@ -81,12 +83,12 @@ public final class SettingChanges {
     }
 
     /** Returns the previous mode. */
-    public static Change<Mode> withoutMode(@Nullable String subject) {
+    public static RegistryChange<Mode> withoutMode(@Nullable String subject) {
         return (RegistryImage image, long _) -> {
             Mode known = image.mode(subject);
             if (known == null) {
                 if (subject != null) {
-                    throw Refusal.unknownSubject(subject);
+                    throw RegistryException.unknownSubject(subject);
                 }
                 return new Decision<>(List.of(), Scope.DEFAULT_MODE);
             }
@@ -95,7 +97,7 @@ public final class SettingChanges {
     }
 
     /** Removes the modes of a context and all its subjects. */
-    public static Change<Mode> withoutModes(@Nullable String context) {
+    public static RegistryChange<Mode> withoutModes(@Nullable String context) {
         return (image, _) -> {
             List<RegistryEntry> entries = new ArrayList<>();
             Mode known = image.mode(context);

@@ -14,7 +14,7 @@ import io.taffrail.schema.RegistryEntry.SubjectDeleted;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
-import io.taffrail.schema.rules.Change.Decision;
+import io.taffrail.schema.rules.RegistryChange.Decision;
 import java.util.List;
 
 /**
@@ -27,9 +27,11 @@ public final class StableIds {
 
     /**
      * Decides a change.
+     *
      * @throws Refusal if it would alter a registered id, or remove a referenced version
      */
-    public static <T> Decision<T> decide(Change<T> change, RegistryImage image, long nowMs) {
+    public static <T> Decision<T> decide(
+            RegistryChange<T> change, RegistryImage image, long nowMs) {
         Decision<T> decision = change.decide(image, nowMs);
         RegistryImage after = image;
         for (RegistryEntry entry : decision.entries()) {
@@ -66,7 +68,7 @@ public final class StableIds {
     private static void requireUnaltered(RegistryImage image, RegisteredSchema schema) {
         RegisteredSchema replaced = image.versions(schema.subject()).get(schema.version());
         if (replaced != null && replaced.id() != schema.id()) {
-            throw Refusal.notPermitted(
+            throw RegistryException.notPermitted(
                     "Version %d of subject %s has the id %d: use another version, or delete it permanently first"
                             .formatted(schema.version(), schema.subject(), replaced.id()));
         }
@@ -75,7 +77,7 @@ public final class StableIds {
                         ? replaced
                         : image.schema(Subject.parse(schema.subject()).context(), schema.id());
         if (known != null && !known.content().isSameAs(schema.content())) {
-            throw Refusal.notPermitted(
+            throw RegistryException.notPermitted(
                     "Overwrite new schema with id "
                             + schema.id()
                             + " is not permitted. The id has another text, type, references,"
@@ -89,12 +91,12 @@ public final class StableIds {
         List<RegisteredSchema> users =
                 removed == null
                         ? List.of()
-                        : before.usersOf(removed).stream()
+                        : before.referrersOf(removed).stream()
                                 .filter(user ->
                                         after.versions(user.subject()).containsKey(user.version()))
                                 .toList();
         if (!users.isEmpty()) {
-            throw Refusal.referenced(subject, version, users, true);
+            throw RegistryException.referenced(subject, version, users, true);
         }
     }
 
@@ -103,7 +105,7 @@ public final class StableIds {
         String used = image.resolve(subject);
         boolean isMoved = !Subject.parse(used).context().equals(Subject.parse(target).context());
         if (isMoved && !target.equals(subject) && !image.versions(used).isEmpty()) {
-            throw Refusal.notPermitted(
+            throw RegistryException.notPermitted(
                     "Subject %s cannot stand for %s, because the ids of %s would have another meaning in another context: delete its versions permanently first"
                             .formatted(subject, target, used));
         }
@@ -112,8 +114,8 @@ public final class StableIds {
     /** Clients fetch references by subject, so an alias would give them a different schema. */
     private static void requireNoUsers(RegistryImage image, String subject) {
         for (RegisteredSchema each : image.versions(subject).values()) {
-            if (!image.usersOf(each).isEmpty()) {
-                throw Refusal.notPermitted(
+            if (!image.referrersOf(each).isEmpty()) {
+                throw RegistryException.notPermitted(
                         "Subject %s cannot become an alias, because other schemas refer to its version %d: delete them permanently first"
                                 .formatted(subject, each.version()));
             }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ParsingTest {
 
     @Test
-    void whatAnOlderRegistryAcceptedIsStillRead() {
+    void schemasThatAnOlderRegistryAcceptedAreStillParsed() {
         String text =
                 """
                 {"type": "record", "name": "R", "fields": [{"name": "a", "type": "int", "default": "x"}]}
@@ -29,7 +29,7 @@ class ParsingTest {
 
         assertThat(parsing.parse(image, schema).codec()).isNotNull();
         assertThatThrownBy(() -> parsing.parse(image, ".", schema.content()))
-                .isInstanceOf(Refusal.class)
+                .isInstanceOf(RegistryException.class)
                 .hasMessageContaining("default");
     }
 
@@ -46,9 +46,9 @@ class ParsingTest {
         }
         var request = new SchemaRequest(text, SchemaType.AVRO, List.of(), null, null, 7, 1);
         var registration =
-                new Registration(
+                new SchemaRegistration(
                         new Parsing(new ParsedSchemas()), Subject.parse("old"), request, false);
 
-        assertThat(registration.decide(image, 0).answer().text()).isEqualTo(text);
+        assertThat(registration.decide(image, 0).result().text()).isEqualTo(text);
     }
 }

@@ -32,6 +32,7 @@ final class AccessResources {
 
     /**
      * A user who has a password.
+     *
      * @param mechanisms the SCRAM mechanisms with which the user can authenticate
      */
     record User(
@@ -43,8 +44,9 @@ final class AccessResources {
 
     /**
      * A key with which programs authenticate as a user.
+     *
      * @param key the secret, only in the response that creates the key; null afterwards, because it
-     * is not stored
+     *     is not stored
      * @param expiresAt null if it never expires
      */
     record ApiKey(
@@ -69,8 +71,9 @@ final class AccessResources {
 
     /**
      * A quota, with Kafka's quota names.
+     *
      * @param user null if the quota does not depend on the user, or {@code <default>} for all users
-     * without their own quota; likewise for the client id and IP address
+     *     without their own quota; likewise for the client id and IP address
      */
     record Quota(
             String kind,

@@ -7,7 +7,7 @@ import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.access.CredentialRights;
+import io.taffrail.kernel.access.CredentialPermissions;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -21,6 +21,7 @@ final class AccountChecks {
 
     /**
      * The users with a password who may alter the cluster.
+     *
      * @param sender the caller, whose address is matched against ACLs that name a host
      */
     static List<String> administrators(AccessImage access, CallerAccess sender) {
@@ -51,11 +52,11 @@ final class AccountChecks {
     }
 
     /**
-     * @param objection from {@link CredentialRights}
+     * @param rejection from {@link CredentialPermissions}
      */
-    static void requireNone(@Nullable String objection) {
-        if (objection != null) {
-            throw Cluster.rejected(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, objection);
+    static void requirePermitted(@Nullable String rejection) {
+        if (rejection != null) {
+            throw Cluster.rejected(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, rejection);
         }
     }
 

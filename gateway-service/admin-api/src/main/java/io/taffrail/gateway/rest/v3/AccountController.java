@@ -33,17 +33,17 @@ public final class AccountController {
      */
     @PostMapping("/password")
     ResponseEntity<Void> changePassword(
-            @PathVariable("cluster") String clusterId, @RequestBody Requests.OwnPassword asked) {
+            @PathVariable("cluster") String clusterId, @RequestBody Requests.OwnPassword body) {
         AccessImage access = cluster.image(clusterId).access();
         Caller caller = cluster.caller().caller();
         String user = caller.principal().name();
-        String current = asked.currentPassword();
-        String password = asked.password();
+        String current = body.currentPassword();
+        String password = body.password();
         if (current == null || password == null || password.isEmpty()) {
             throw Cluster.invalid(
                     "The fields current_password and password are required and must not be empty.");
         }
-        if (!passwords.isRight(access, user, current)) {
+        if (!passwords.isCorrect(access, user, current)) {
             // Not 401, which would end the dashboard's session.
             throw new ProblemException(
                     new Problem(
@@ -54,7 +54,7 @@ public final class AccountController {
                             "current_password is not the password of " + user + ".",
                             false));
         }
-        cluster.carryOut(
+        cluster.execute(
                 cluster.accounts().as(caller).setPassword(user, password),
                 image -> !image.access().credentials(user).equals(access.credentials(user)));
         return ResponseEntity.noContent().build();

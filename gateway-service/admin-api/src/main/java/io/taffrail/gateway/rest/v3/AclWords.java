@@ -67,9 +67,9 @@ record AclWords(
         return new AclFilter(
                 choice("resource_type", resourceType, ResourceKind.class),
                 patterns(),
-                named(resourceName),
-                named(principal) == null ? null : user(),
-                named(host),
+                emptyToNull(resourceName),
+                emptyToNull(principal) == null ? null : user(),
+                emptyToNull(host),
                 choice("operation", operation, Operation.class),
                 isAllowed());
     }
@@ -79,24 +79,24 @@ record AclWords(
         return patterns == null ? Patterns.ANY : patterns;
     }
 
-    private static @Nullable String named(@Nullable String text) {
+    private static @Nullable String emptyToNull(@Nullable String text) {
         return text == null || text.isEmpty() ? null : text;
     }
 
     private Principal user() {
         try {
-            return Principal.parse(given("principal", principal));
+            return Principal.parse(required("principal", principal));
         } catch (IllegalArgumentException e) {
             throw Cluster.invalid(String.valueOf(e.getMessage()));
         }
     }
 
     private @Nullable Boolean isAllowed() {
-        return switch (given("permission", permission).toUpperCase(Locale.ROOT)) {
+        return switch (required("permission", permission).toUpperCase(Locale.ROOT)) {
             case ANY -> null;
             case ALLOW -> true;
             case DENY -> false;
-            default -> throw noneOf("permission", permission, Stream.of(ALLOW, DENY));
+            default -> throw unknownValue("permission", permission, Stream.of(ALLOW, DENY));
         };
     }
 
@@ -106,14 +106,15 @@ record AclWords(
         Operation chosen = choice("operation", operation, Operation.class);
         Boolean isAllowed = isAllowed();
         Patterns patterns = patterns();
-        boolean isOfOneName = patterns == Patterns.LITERAL || patterns == Patterns.PREFIXED;
-        if (kind == null || chosen == null || isAllowed == null || !isOfOneName) {
+        boolean isSpecificPattern = patterns == Patterns.LITERAL || patterns == Patterns.PREFIXED;
+        if (kind == null || chosen == null || isAllowed == null || !isSpecificPattern) {
             throw Cluster.invalid(
                     "An ACL requires a specific resource_type, operation and"
                             + " permission, and the pattern_type LITERAL or PREFIXED. ANY and"
                             + " MATCH are valid only in filters.");
         }
-        if (patterns == Patterns.PREFIXED && given("resource_name", resourceName).endsWith("*")) {
+        if (patterns == Patterns.PREFIXED
+                && required("resource_name", resourceName).endsWith("*")) {
             throw Cluster.invalid(
                     "The prefix "
                             + resourceName
@@ -121,14 +122,16 @@ record AclWords(
         }
         return new Acl(
                 new ResourcePattern(
-                        kind, patterns == Patterns.PREFIXED, given("resource_name", resourceName)),
+                        kind,
+                        patterns == Patterns.PREFIXED,
+                        required("resource_name", resourceName)),
                 user(),
-                given("host", host),
+                required("host", host),
                 chosen,
                 isAllowed);
     }
 
-    private static String given(String name, @Nullable String value) {
+    private static String required(String name, @Nullable String value) {
         if (value == null || value.isEmpty()) {
             throw Cluster.invalid(name + " is required.");
         }
@@ -138,7 +141,7 @@ record AclWords(
     /** Returns null for ANY. */
     private static <E extends Enum<E>> @Nullable E choice(
             String name, @Nullable String value, Class<E> type) {
-        String wanted = given(name, value).toUpperCase(Locale.ROOT);
+        String wanted = required(name, value).toUpperCase(Locale.ROOT);
         if (wanted.equals(ANY)) {
             return null;
         }
@@ -146,13 +149,13 @@ record AclWords(
                 .filter(each -> each.name().equals(wanted))
                 .findFirst()
                 .orElseThrow(() ->
-                        noneOf(
+                        unknownValue(
                                 name,
                                 value,
                                 Arrays.stream(type.getEnumConstants()).map(Enum::name)));
     }
 
-    private static RuntimeException noneOf(
+    private static RuntimeException unknownValue(
             String name, @Nullable String value, Stream<String> known) {
         return Cluster.invalid(
                 "Unknown %s %s. Use one of %s."
@@ -161,6 +164,7 @@ record AclWords(
 
     /**
      * The URL that selects these ACLs.
+     *
      * @param list the URL of the ACL collection
      */
     String address(String list) {

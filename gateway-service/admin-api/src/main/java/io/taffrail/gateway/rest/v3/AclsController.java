@@ -65,7 +65,7 @@ public final class AclsController {
             @RequestParam(name = "operation", defaultValue = ANY) String operation,
             @RequestParam(name = "permission", defaultValue = ANY) String permission) {
         requireAuthorizer(clusterId);
-        var asked =
+        var requested =
                 new AclWords(
                         resourceType,
                         resourceName,
@@ -77,9 +77,9 @@ public final class AclsController {
         String all = Addresses.of(request, clusterId).of("acls");
         return new Listing<>(
                 "KafkaAclList",
-                new ListMetadata(asked.address(all), null),
+                new ListMetadata(requested.address(all), null),
                 resources(
-                        cluster.answer(cluster.accessAdmin().acls(asked.filter())),
+                        cluster.await(cluster.accessAdmin().acls(requested.filter())),
                         clusterId,
                         all));
     }
@@ -89,13 +89,13 @@ public final class AclsController {
     ResponseEntity<Void> create(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestBody(required = false) @Nullable AclWords asked) {
+            @RequestBody(required = false) @Nullable AclWords requested) {
         requireAuthorizer(clusterId);
-        if (asked == null) {
+        if (requested == null) {
             throw Cluster.invalid("The request body is missing. Send the ACL as a JSON object.");
         }
-        add(request, clusterId, List.of(asked.acl()));
-        String address = asked.address(Addresses.of(request, clusterId).of("acls"));
+        add(request, clusterId, List.of(requested.acl()));
+        String address = requested.address(Addresses.of(request, clusterId).of("acls"));
         return ResponseEntity.created(URI.create(address)).build();
     }
 
@@ -104,18 +104,18 @@ public final class AclsController {
     ResponseEntity<Void> createAll(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestBody(required = false) Requests.@Nullable NewAcls asked) {
+            @RequestBody(required = false) Requests.@Nullable NewAcls requested) {
         requireAuthorizer(clusterId);
-        if (asked == null || asked.data() == null) {
+        if (requested == null || requested.data() == null) {
             throw Cluster.invalid("The field data is required. It lists the ACLs.");
         }
-        add(request, clusterId, asked.data().stream().map(AclWords::acl).toList());
+        add(request, clusterId, requested.data().stream().map(AclWords::acl).toList());
         return ResponseEntity.status(HttpStatus.CREATED).build();
     }
 
     private void add(HttpServletRequest request, String clusterId, List<Acl> acls) {
         requireAdministrator(request, clusterId, acls, List.of());
-        cluster.carryOut(
+        cluster.execute(
                 cluster.accessAdmin().addAcls(acls),
                 image -> image.access().acls().containsAll(acls));
     }
@@ -136,7 +136,7 @@ public final class AclsController {
             @RequestParam(name = "operation", defaultValue = "") String operation,
             @RequestParam(name = "permission", defaultValue = "") String permission) {
         requireAuthorizer(clusterId);
-        var asked =
+        var requested =
                 new AclWords(
                         resourceType,
                         resourceName,
@@ -145,24 +145,25 @@ public final class AclsController {
                         host,
                         operation,
                         permission);
-        AclFilter filter = asked.filter();
+        AclFilter filter = requested.filter();
         requireAdministrator(
                 request,
                 clusterId,
                 List.of(),
                 cluster.image(clusterId).access().acls().stream().filter(filter::selects).toList());
-        List<Acl> gone = remove(filter);
-        cluster.awaitShown(image -> image.access().acls().stream().noneMatch(gone::contains));
-        return new AclList(resources(gone, clusterId, Addresses.of(request, clusterId).of("acls")));
+        List<Acl> removed = remove(filter);
+        cluster.awaitVisible(image -> image.access().acls().stream().noneMatch(removed::contains));
+        return new AclList(
+                resources(removed, clusterId, Addresses.of(request, clusterId).of("acls")));
     }
 
     private List<Acl> remove(AclFilter filter) {
         PlanRequest request = PlanRequest.ofThread();
         if (!request.isPlanned()) {
-            return cluster.answer(cluster.accessAdmin().removeAcls(filter));
+            return cluster.await(cluster.accessAdmin().removeAcls(filter));
         }
         List<AclWords> planned =
-                cluster.answer(cluster.accessAdmin().acls(filter)).stream()
+                cluster.await(cluster.accessAdmin().acls(filter)).stream()
                         .sorted(IN_ORDER)
                         .map(AclWords::of)
                         .toList();
@@ -173,25 +174,25 @@ public final class AclsController {
                 planned.stream()
                         .map(acl -> cluster.accessAdmin().removeAcls(acl.filter()))
                         .toList();
-        return removals.stream().flatMap(removal -> cluster.answer(removal).stream()).toList();
+        return removals.stream().flatMap(removal -> cluster.await(removal).stream()).toList();
     }
 
     private static List<AclResource> resources(List<Acl> acls, String clusterId, String address) {
         return acls.stream()
                 .sorted(IN_ORDER)
                 .map(acl -> {
-                    AclWords words = AclWords.of(acl);
+                    AclWords fields = AclWords.of(acl);
                     return new AclResource(
                             "KafkaAcl",
-                            new Metadata(words.address(address), null),
+                            new Metadata(fields.address(address), null),
                             clusterId,
-                            words.resourceType(),
-                            words.resourceName(),
-                            words.patternType(),
-                            words.principal(),
-                            words.host(),
-                            words.operation(),
-                            words.permission());
+                            fields.resourceType(),
+                            fields.resourceName(),
+                            fields.patternType(),
+                            fields.principal(),
+                            fields.host(),
+                            fields.operation(),
+                            fields.permission());
                 })
                 .toList();
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps stray logs to the partitions of a topic. Pure.
+ *
  * @param logs by partition; never empty
  */
 record AdoptionPlan(String topic, NavigableMap<Integer, StrayLog> logs) {
@@ -43,8 +44,9 @@ record AdoptionPlan(String topic, NavigableMap<Integer, StrayLog> logs) {
 
     /**
      * A plan for all partitions of the topic, each of which must have at most one stray log.
+     *
      * @param filled partitions that have records; they are skipped, so that a request can be
-     * repeated
+     *     repeated
      */
     static AdoptionPlan ofTopic(String topic, List<StrayLog> strays, Set<Integer> filled) {
         var logs = new TreeMap<Integer, StrayLog>();

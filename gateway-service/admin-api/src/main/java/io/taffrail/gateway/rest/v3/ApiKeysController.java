@@ -4,11 +4,11 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.http.PlanRequest;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.rest.v3.AccessResources.ApiKey;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.access.CredentialRights;
+import io.taffrail.kernel.access.CredentialPermissions;
 import io.taffrail.kernel.access.KeyText;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Origin;
@@ -62,7 +62,7 @@ public final class ApiKeysController {
         return new Listing<>(
                 "KafkaApiKeyList",
                 addresses.list("api-keys"),
-                cluster.answer(cluster.accessAdmin().keys(user)).stream()
+                cluster.await(cluster.accessAdmin().keys(user)).stream()
                         .map(key -> resource(addresses, clusterId, key, null))
                         .toList());
     }
@@ -72,26 +72,27 @@ public final class ApiKeysController {
     ResponseEntity<ApiKey> create(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestBody Requests.NewApiKey asked) {
+            @RequestBody Requests.NewApiKey body) {
         cluster.image(clusterId);
-        String user = asked.userName() == null ? self() : asked.userName();
-        long expiresMs = expiry(asked.expiresAt());
-        String label = asked.label() == null ? "" : asked.label();
-        KeyText made = cluster.answer(create(user, expiresMs, label));
-        cluster.awaitShown(image -> image.access().apiKeys().containsKey(made.id()));
-        var stored = cluster.image().access().apiKeys().get(made.id());
+        String user = body.userName() == null ? self() : body.userName();
+        long expiresMs = expiry(body.expiresAt());
+        String label = body.label() == null ? "" : body.label();
+        KeyText created = cluster.await(create(user, expiresMs, label));
+        cluster.awaitVisible(image -> image.access().apiKeys().containsKey(created.id()));
+        var stored = cluster.image().access().apiKeys().get(created.id());
         if (stored == null) {
             throw Cluster.notFound(
-                    404, "API key " + made.id() + " was revoked right after its creation.");
+                    404, "API key " + created.id() + " was revoked right after its creation.");
         }
-        ApiKey key = resource(Addresses.of(request, clusterId), clusterId, stored, made.text());
+        ApiKey key = resource(Addresses.of(request, clusterId), clusterId, stored, created.text());
         return ResponseEntity.created(URI.create(key.metadata().self()))
                 .cacheControl(CacheControl.noStore())
                 .body(key);
     }
 
     /** A user's own key is derived from the credential of the request; another user's is not. */
-    private CompletableFuture<Answer<KeyText>> create(String user, long expiresMs, String label) {
+    private CompletableFuture<CallResult<KeyText>> create(
+            String user, long expiresMs, String label) {
         Caller caller = cluster.caller().caller();
         Credential parent = cluster.caller().credential();
         Origin origin = parent.origin();
@@ -100,8 +101,8 @@ public final class ApiKeysController {
                 || caller.principal().equals(Principal.ANONYMOUS)) {
             cluster.require(
                     Operation.CREATE_TOKENS, ResourceKind.USER, Principal.user(user).toString());
-            AccountChecks.requireNone(
-                    CredentialRights.objectionToKey(cluster.caller().now(), user));
+            AccountChecks.requirePermitted(
+                    CredentialPermissions.keyRejection(cluster.caller().now(), user));
             origin = Origin.NONE;
             endMs = expiresMs;
         } else if (origin.kind() == Origin.Kind.PASSWORD) {
@@ -141,7 +142,7 @@ public final class ApiKeysController {
             @PathVariable("cluster") String clusterId, @PathVariable("id") String id) {
         cluster.image(clusterId);
         PlanRequest.ofThread().confirm(() -> revocation(id));
-        cluster.carryOut(
+        cluster.execute(
                 cluster.accessAdmin().deleteKey(id),
                 image -> !image.access().apiKeys().containsKey(id));
         return ResponseEntity.noContent().build();
@@ -153,7 +154,7 @@ public final class ApiKeysController {
             throw Cluster.notFound(404, "API key " + id + " does not exist.");
         }
         // A caller is shown exactly the keys that it may revoke.
-        if (cluster.answer(cluster.accessAdmin().keys(key.user())).isEmpty()) {
+        if (cluster.await(cluster.accessAdmin().keys(key.user())).isEmpty()) {
             throw Cluster.rejected(
                     ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
                     "Not authorized: revoking another user's API key requires the CREATE_TOKENS permission for that user.");

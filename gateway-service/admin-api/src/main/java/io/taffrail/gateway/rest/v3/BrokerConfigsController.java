@@ -1,8 +1,8 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerSetting;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.rest.v3.Resources.BrokerConfig;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "broker settings (v3)")
 public final class BrokerConfigsController {
 
-    private static final String KIND_OF_LIST = "KafkaBrokerConfigList";
+    private static final String LIST_KIND = "KafkaBrokerConfigList";
 
     private final Cluster cluster;
 
@@ -54,9 +54,9 @@ public final class BrokerConfigsController {
         cluster.brokerOrCoordinator(clusterId, id);
         var addresses = Addresses.of(request, clusterId);
         return new Listing<>(
-                KIND_OF_LIST,
+                LIST_KIND,
                 addresses.list("brokers", id, "configs"),
-                resources(id, cluster.answer(cluster.brokers().settings(id)), addresses).toList());
+                resources(id, cluster.await(cluster.brokers().settings(id)), addresses).toList());
     }
 
     /** Lists the settings of every live broker. */
@@ -65,17 +65,17 @@ public final class BrokerConfigsController {
             HttpServletRequest request, @PathVariable("cluster") String clusterId) {
         MetadataImage image = cluster.image(clusterId);
         var addresses = Addresses.of(request, clusterId);
-        Map<Integer, CompletableFuture<Answer<List<BrokerSetting>>>> asked = new LinkedHashMap<>();
+        Map<Integer, CompletableFuture<CallResult<List<BrokerSetting>>>> pending =
+                new LinkedHashMap<>();
         for (NodeImage broker : image.brokers()) {
-            asked.put(broker.id(), cluster.brokers().settings(broker.id()));
+            pending.put(broker.id(), cluster.brokers().settings(broker.id()));
         }
         return new Listing<>(
-                KIND_OF_LIST,
+                LIST_KIND,
                 addresses.list("brokers", "-", "configs"),
-                asked.entrySet().stream()
+                pending.entrySet().stream()
                         .flatMap(each ->
-                                resources(
-                                        each.getKey(), cluster.answer(each.getValue()), addresses))
+                                resources(each.getKey(), cluster.await(each.getValue()), addresses))
                         .toList());
     }
 
@@ -86,7 +86,7 @@ public final class BrokerConfigsController {
             @PathVariable("broker") int id,
             @PathVariable("name") String name) {
         cluster.brokerOrCoordinator(clusterId, id);
-        List<BrokerSetting> settings = cluster.answer(cluster.brokers().settings(id));
+        List<BrokerSetting> settings = cluster.await(cluster.brokers().settings(id));
         return resources(id, settings, Addresses.of(request, clusterId))
                 .filter(setting -> setting.name().equals(name))
                 .findFirst()
@@ -117,14 +117,15 @@ public final class BrokerConfigsController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("broker") int id,
             @RequestBody Requests.Alterations alterations) {
-        return alter(clusterId, id, ConfigChanges.of(alterations), alterations.isOnlyChecked());
+        return alter(clusterId, id, ConfigChanges.of(alterations), alterations.validatesOnly());
     }
 
     private ResponseEntity<Void> alter(
-            String clusterId, int id, List<ConfigChange> changes, boolean isOnlyChecked) {
+            String clusterId, int id, List<ConfigChange> changes, boolean validateOnly) {
         cluster.brokerOrCoordinator(clusterId, id);
-        ConfigChanges.requireKnown(changes, BrokerConfigs.all(), BrokerConfigs::refusalOfChange);
-        cluster.alter(ConfigResource.broker(id), changes, isOnlyChecked);
+        ConfigChanges.requireKnown(
+                changes, BrokerConfigs.all(), BrokerConfigs::dynamicChangeRejection);
+        cluster.alter(ConfigResource.broker(id), changes, validateOnly);
         return ResponseEntity.noContent().build();
     }
 

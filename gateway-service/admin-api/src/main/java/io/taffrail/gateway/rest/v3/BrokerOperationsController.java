@@ -112,7 +112,7 @@ public final class BrokerOperationsController {
                                 id,
                                 "broker_epoch",
                                 node.epoch()));
-        cluster.carryOut(
+        cluster.execute(
                 cluster.operations().unregister(id),
                 image -> {
                     NodeImage now = image.node(id);

@@ -7,16 +7,16 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.AccessAdmin;
 import io.taffrail.gateway.link.Accounts;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
+import io.taffrail.gateway.link.GroupAdmin;
 import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.produce.TopicDirectory;
@@ -24,8 +24,8 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -50,7 +50,7 @@ public final class Cluster {
 
     static final String KAFKA_LISTENER = "KAFKA";
 
-    private static final int SEEN_MS = 10_000;
+    private static final int VISIBILITY_TIMEOUT_MS = 10_000;
 
     private final ClusterMetadata metadata;
     private final ClusterForUsers ports;
@@ -76,7 +76,7 @@ public final class Cluster {
         return ports.operations(caller().now());
     }
 
-    GroupDirectory groupDirectory() {
+    GroupAdmin groupDirectory() {
         return ports.groupDirectory(caller().now());
     }
 
@@ -110,9 +110,9 @@ public final class Cluster {
 
     /** Rejects the request if the caller lacks the permission. */
     void require(Operation operation, ResourceKind kind, String name) {
-        Rejected objection = caller().objection(operation, kind, name);
-        if (objection != null) {
-            throw new ProblemException(problem(objection));
+        Rejection rejection = caller().rejection(operation, kind, name);
+        if (rejection != null) {
+            throw new ProblemException(problem(rejection));
         }
     }
 
@@ -131,7 +131,7 @@ public final class Cluster {
     }
 
     MetadataImage image() {
-        return given(metadata.known());
+        return valueOrThrow(metadata.known());
     }
 
     /** The metadata image. Fails with 404 if the id is not this cluster's. */
@@ -169,9 +169,9 @@ public final class Cluster {
     TopicImage topic(String clusterId, String name) {
         // Authorize first, so that the error does not reveal which topics exist. DESCRIBE_CONFIGS
         // is a separate permission that also suffices.
-        boolean isKnownBySettings =
+        boolean mayDescribeConfigs =
                 caller().now().allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, name);
-        if (!isKnownBySettings) {
+        if (!mayDescribeConfigs) {
             require(Operation.DESCRIBE, ResourceKind.TOPIC, name);
         }
         return existing(clusterId, name);
@@ -229,73 +229,74 @@ public final class Cluster {
 
     private static boolean isCoordinator(MetadataImage image, int id) {
         return image.gateways().stream().anyMatch(gateway -> gateway.id() == id)
-                && Integer.valueOf(id).equals(shownAs(image, id));
+                && Integer.valueOf(id).equals(advertisedId(image, id));
     }
 
     /**
      * The id by which clients know the node. Nodes that share a process appear as one. Null if
      * clients cannot reach it.
      */
-    static @Nullable Integer shownAs(MetadataImage image, int id) {
+    static @Nullable Integer advertisedId(MetadataImage image, int id) {
         NodeImage node = image.node(id);
-        var shown = node == null ? null : Listeners.shown(image, node, KAFKA_LISTENER);
+        var shown = node == null ? null : Listeners.advertised(image, node, KAFKA_LISTENER);
         return shown == null ? null : shown.node().id();
     }
 
     /** Waits for the controller's response. */
-    void carryOut(CompletableFuture<Answer<Done>> change) {
-        answer(change);
+    void execute(CompletableFuture<CallResult<Done>> change) {
+        await(change);
     }
 
     /** Waits for the response and returns its value. */
-    <T> T answer(CompletableFuture<Answer<T>> asked) {
-        return given(asked.join());
+    <T> T await(CompletableFuture<CallResult<T>> pending) {
+        return valueOrThrow(pending.join());
     }
 
     /** Returns the value, or throws the rejection as an error response. */
-    static <T> T given(Answer<T> answer) {
-        return switch (answer) {
-            case Answer.Given<T> given -> given.value();
-            case Answer.Refused<T> refused ->
-                    throw new ProblemException(problem(refused.rejected()));
+    static <T> T valueOrThrow(CallResult<T> response) {
+        return switch (response) {
+            case CallResult.Success<T> given -> given.value();
+            case CallResult.Failure<T> rejected ->
+                    throw new ProblemException(problem(rejected.rejected()));
         };
     }
 
     /** Waits for the controller's response, and then until the change is visible on this node. */
-    void carryOut(CompletableFuture<Answer<Done>> change, Predicate<MetadataImage> shown) {
-        carryOut(change);
-        awaitShown(shown);
+    void execute(CompletableFuture<CallResult<Done>> change, Predicate<MetadataImage> shown) {
+        execute(change);
+        awaitVisible(shown);
     }
 
     /**
      * Changes settings, or only validates the change. Supports dry runs and plan ids.
+     *
      * @param resource the resource that the settings belong to
      */
-    void alter(ConfigResource resource, List<ConfigChange> changes, boolean isOnlyChecked) {
+    void alter(ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
         alter(
                 resource,
                 changes,
-                isOnlyChecked,
+                validateOnly,
                 () -> new ConfigPlans(this).plan(Map.of(resource, changes)));
     }
 
     void alter(
             ConfigResource resource,
             List<ConfigChange> changes,
-            boolean isOnlyChecked,
+            boolean validateOnly,
             Supplier<Plan> plan) {
         PlanRequest.ofThread()
-                .confirm(plan, () -> carryOut(admin().alterConfigs(resource, changes, true)));
-        carryOut(admin().alterConfigs(resource, changes, isOnlyChecked));
-        if (!isOnlyChecked) {
-            awaitShown(image -> ConfigChanges.areShown(image.configs(resource), changes));
+                .confirm(plan, () -> execute(admin().alterConfigs(resource, changes, true)));
+        execute(admin().alterConfigs(resource, changes, validateOnly));
+        if (!validateOnly) {
+            awaitVisible(image -> ConfigChanges.areApplied(image.configs(resource), changes));
         }
     }
 
     /** Waits until an applied change is visible on this node. */
-    void awaitShown(Predicate<MetadataImage> shown) {
-        boolean isShown = metadata.await(shown, SEEN_MS).join();
-        if (!isShown) {
+    void awaitVisible(Predicate<MetadataImage> shown) {
+        boolean isVisible = metadata.await(shown, VISIBILITY_TIMEOUT_MS).join();
+        if (!isVisible) {
             throw new ProblemException(
                     new Problem(
                             504,
@@ -303,14 +304,14 @@ public final class Cluster {
                             "timed-out",
                             "Timed out",
                             "The change was applied, but did not reach this gateway within "
-                                    + SEEN_MS
+                                    + VISIBILITY_TIMEOUT_MS
                                     + " ms. Check the gateway's connection to the controller.",
                             true));
         }
     }
 
     /** The v3 API has a single error code for unknown topics and partitions. */
-    static Problem problem(Rejected rejected) {
+    static Problem problem(Rejection rejected) {
         Problem problem = Problem.of(rejected);
         return problem.errorCode() == Problem.UNKNOWN_TOPIC
                 ? new Problem(
@@ -329,7 +330,7 @@ public final class Cluster {
     }
 
     static ProblemException rejected(ErrorCode reason, String detail) {
-        return new ProblemException(problem(new Rejected(reason, detail)));
+        return new ProblemException(problem(new Rejection(reason, detail)));
     }
 
     static ProblemException invalid(String detail) {

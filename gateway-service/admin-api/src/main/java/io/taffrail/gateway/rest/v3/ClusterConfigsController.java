@@ -84,13 +84,13 @@ public final class ClusterConfigsController {
     ResponseEntity<Void> alter(
             @PathVariable("cluster") String clusterId,
             @RequestBody Requests.Alterations alterations) {
-        return alter(clusterId, ConfigChanges.of(alterations), alterations.isOnlyChecked());
+        return alter(clusterId, ConfigChanges.of(alterations), alterations.validatesOnly());
     }
 
     private ResponseEntity<Void> alter(
-            String clusterId, List<ConfigChange> changes, boolean isOnlyChecked) {
+            String clusterId, List<ConfigChange> changes, boolean validateOnly) {
         cluster.image(clusterId);
-        cluster.alter(ConfigResource.ALL_BROKERS, changes, isOnlyChecked);
+        cluster.alter(ConfigResource.ALL_BROKERS, changes, validateOnly);
         return ResponseEntity.noContent().build();
     }
 

@@ -32,23 +32,26 @@ public final class ClustersController {
     @GetMapping
     Listing<Resources.Cluster> list(
             HttpServletRequest request,
-            @RequestParam(name = TopicsController.RIGHTS, defaultValue = "false")
-                    boolean hasRights) {
+            @RequestParam(name = TopicsController.AUTHORIZED_OPERATIONS, defaultValue = "false")
+                    boolean includeAuthorizedOperations) {
         MetadataImage image = cluster.image();
         var addresses = Addresses.of(request, image.clusterId());
         return new Listing<>(
                 "KafkaClusterList",
                 new ListMetadata(addresses.clusters(), null),
-                List.of(resource(image, addresses, hasRights)));
+                List.of(resource(image, addresses, includeAuthorizedOperations)));
     }
 
     @GetMapping("/{cluster}")
     Resources.Cluster get(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestParam(name = TopicsController.RIGHTS, defaultValue = "false")
-                    boolean hasRights) {
-        return resource(cluster.image(clusterId), Addresses.of(request, clusterId), hasRights);
+            @RequestParam(name = TopicsController.AUTHORIZED_OPERATIONS, defaultValue = "false")
+                    boolean includeAuthorizedOperations) {
+        return resource(
+                cluster.image(clusterId),
+                Addresses.of(request, clusterId),
+                includeAuthorizedOperations);
     }
 
     @GetMapping("/{cluster}/brokers")
@@ -100,11 +103,15 @@ public final class ClustersController {
     }
 
     /**
-     * @param hasRights whether to include the caller's authorized operations on the cluster
+     * @param includeAuthorizedOperations whether to include the caller's authorized operations on
+     *     the cluster
      */
     private Resources.Cluster resource(
-            MetadataImage image, Addresses addresses, boolean hasRights) {
-        int rights = hasRights ? AuthorizedOperations.ofCluster(cluster.caller().now()) : 0;
+            MetadataImage image, Addresses addresses, boolean includeAuthorizedOperations) {
+        int operations =
+                includeAuthorizedOperations
+                        ? AuthorizedOperations.ofCluster(cluster.caller().now())
+                        : 0;
         // As in Kafka's Metadata response, a broker is reported as the controller.
         List<NodeImage> brokers = image.brokers();
         return new Resources.Cluster(
@@ -118,7 +125,7 @@ public final class ClustersController {
                 addresses.link("consumer-groups"),
                 addresses.link("topics"),
                 addresses.link("topics", "-", "partitions", "-", "reassignment"),
-                AuthorizedOperations.of(rights));
+                AuthorizedOperations.of(operations));
     }
 
     private static Broker resource(NodeImage node, Addresses addresses, MetadataImage image) {

@@ -6,7 +6,7 @@ import io.taffrail.kernel.config.ConfigCatalogue;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,16 +29,16 @@ final class ConfigChanges {
     }
 
     /**
-     * @param member the name of the list's field in the request
+     * @param field the name of the list's field in the request
      */
-    static List<ConfigChange> of(@Nullable List<Requests.Alteration> data, String member) {
+    static List<ConfigChange> of(@Nullable List<Requests.Alteration> data, String field) {
         if (data == null) {
-            throw Cluster.invalid("The field " + member + " is required. It lists the changes.");
+            throw Cluster.invalid("The field " + field + " is required. It lists the changes.");
         }
         if (data.size() > CHANGES_MAX) {
             throw Cluster.invalid(
                     "The field %s has %d changes, but the limit is %d. List each setting once."
-                            .formatted(member, data.size(), CHANGES_MAX));
+                            .formatted(field, data.size(), CHANGES_MAX));
         }
         List<ConfigChange> changes = new ArrayList<>();
         for (Requests.Alteration alteration : data) {
@@ -82,26 +82,28 @@ final class ConfigChanges {
 
     /**
      * Rejects an unknown setting with 404 regardless of its value, as Confluent's REST Proxy does.
-     * @param refusal supplies the error message for a setting, including what to do instead
+     *
+     * @param rejection supplies the error message for a setting, including what to do instead
      */
     static void requireKnown(
             List<ConfigChange> changes,
             ConfigCatalogue known,
-            Function<Map<String, String>, Optional<Rejected>> refusal) {
+            Function<Map<String, String>, Optional<Rejection>> rejection) {
         for (ConfigChange change : changes) {
             String name = change.name();
             if (known.find(name) == null) {
                 throw Cluster.notFound(
                         404,
-                        refusal.apply(Map.of(name, ""))
-                                .map(Rejected::message)
+                        rejection
+                                .apply(Map.of(name, ""))
+                                .map(Rejection::message)
                                 .orElse("Unknown setting " + name + "."));
             }
         }
     }
 
     /** If a setting is changed twice, the last change applies. */
-    static boolean areShown(Map<String, String> configs, List<ConfigChange> changes) {
+    static boolean areApplied(Map<String, String> configs, List<ConfigChange> changes) {
         return changes.reversed().stream()
                 .map(ConfigChange::name)
                 .distinct()

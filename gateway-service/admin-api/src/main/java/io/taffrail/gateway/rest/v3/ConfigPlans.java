@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerSetting;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigKey;
@@ -40,10 +40,11 @@ final class ConfigPlans {
 
     private final Cluster cluster;
     private final MetadataImage image;
-    private final Map<Integer, EffectiveConfigs> ofBrokers = new HashMap<>();
+    private final Map<Integer, EffectiveConfigs> brokerConfigs = new HashMap<>();
 
     /**
      * The change of a setting's effective value.
+     *
      * @param name the synonym with the smallest unit
      * @param precedence the name and source that override the changed value, or null
      */
@@ -81,8 +82,8 @@ final class ConfigPlans {
                                 "resource_name", resource.name(),
                                 "topic_id", topic == null ? null : topic.id(),
                                 "name", name,
-                                "before", shown(name, before.get(name)),
-                                "after", shown(name, change.value()),
+                                "before", redacted(name, before.get(name)),
+                                "after", redacted(name, change.value()),
                                 "effective", effective));
             }
         });
@@ -135,7 +136,7 @@ final class ConfigPlans {
                 before = configs.topicValue(resource.name(), key);
                 after = configs.topicValue(resource.name(), overrides, key);
             } else {
-                EffectiveConfigs configs = ofBrokers.computeIfAbsent(broker, this::ofBroker);
+                EffectiveConfigs configs = brokerConfigs.computeIfAbsent(broker, this::ofBroker);
                 before = configs.combinedValue(name);
                 after = configs.withOverrides(resource, overrides).combinedValue(name);
             }
@@ -188,7 +189,7 @@ final class ConfigPlans {
         if (node == null
                 || node.fenced()
                 || !(cluster.brokers().settings(id).join()
-                        instanceof Answer.Given<List<BrokerSetting>>(var settings))) {
+                        instanceof CallResult.Success<List<BrokerSetting>>(var settings))) {
             return cluster.configs().onBroker(id);
         }
         Map<String, String> file = new HashMap<>();
@@ -316,7 +317,7 @@ final class ConfigPlans {
                 .contains("delete");
     }
 
-    private static @Nullable String shown(String name, @Nullable String value) {
+    private static @Nullable String redacted(String name, @Nullable String value) {
         ConfigKey key = BrokerConfigs.all().find(name);
         return value != null && key != null && key.isSecret() ? HIDDEN : value;
     }

@@ -4,15 +4,15 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.link.GroupDirectory;
-import io.taffrail.gateway.link.GroupDirectory.Description;
-import io.taffrail.gateway.link.GroupDirectory.Listed;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.GroupAdmin.Description;
+import io.taffrail.gateway.link.GroupAdmin.Listed;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,17 +42,17 @@ public final class ConsumerGroups {
      */
     List<Description> all(String clusterId) {
         cluster.image(clusterId);
-        GroupDirectory directory = cluster.groupDirectory();
-        List<CompletableFuture<Answer<Description>>> asked = new ArrayList<>();
-        cluster.answer(directory.list()).stream()
+        GroupAdmin directory = cluster.groupDirectory();
+        List<CompletableFuture<CallResult<Description>>> pending = new ArrayList<>();
+        cluster.await(directory.list()).stream()
                 .sorted(Comparator.comparing(Listed::group))
-                .forEach(group -> asked.add(directory.describe(group.group())));
+                .forEach(group -> pending.add(directory.describe(group.group())));
         List<Description> found = new ArrayList<>();
-        for (CompletableFuture<Answer<Description>> each : asked) {
+        for (CompletableFuture<CallResult<Description>> each : pending) {
             switch (each.join()) {
-                case Answer.Given<Description> given -> found.add(visible(given.value()));
-                case Answer.Refused<Description> refused -> {
-                    Rejected why = refused.rejected();
+                case CallResult.Success<Description> given -> found.add(visible(given.value()));
+                case CallResult.Failure<Description> rejected -> {
+                    Rejection why = rejected.rejected();
                     if (why.reason() != ErrorCode.GROUP_ID_NOT_FOUND) {
                         throw new ProblemException(Cluster.problem(why));
                     }
@@ -65,12 +65,12 @@ public final class ConsumerGroups {
     Description group(String clusterId, String name) {
         cluster.image(clusterId);
         return switch (cluster.groupDirectory().describe(name).join()) {
-            case Answer.Given<Description> given -> visible(given.value());
-            case Answer.Refused<Description> refused -> {
-                if (refused.rejected().reason() == ErrorCode.GROUP_ID_NOT_FOUND) {
+            case CallResult.Success<Description> given -> visible(given.value());
+            case CallResult.Failure<Description> rejected -> {
+                if (rejected.rejected().reason() == ErrorCode.GROUP_ID_NOT_FOUND) {
                     throw Cluster.notFound(404, "Group " + name + " does not exist.");
                 }
-                throw new ProblemException(Cluster.problem(refused.rejected()));
+                throw new ProblemException(Cluster.problem(rejected.rejected()));
             }
         };
     }
@@ -83,12 +83,12 @@ public final class ConsumerGroups {
     }
 
     /** The id by which clients know the group's coordinator, or null if it currently has none. */
-    @Nullable Integer shownCoordinator(Description group) {
-        return Cluster.shownAs(cluster.image(), group.coordinator());
+    @Nullable Integer advertisedCoordinator(Description group) {
+        return Cluster.advertisedId(cluster.image(), group.coordinator());
     }
 
     List<Lag> lags(Description group) {
-        var committed = cluster.answer(cluster.groupDirectory().offsets(group.group()));
-        return cluster.answer(lags.of(GroupProgress.of(group, committed)));
+        var committed = cluster.await(cluster.groupDirectory().offsets(group.group()));
+        return cluster.await(lags.of(GroupProgress.of(group, committed)));
     }
 }

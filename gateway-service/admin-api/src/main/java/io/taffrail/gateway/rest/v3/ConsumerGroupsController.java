@@ -1,8 +1,8 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
-import io.taffrail.gateway.link.GroupDirectory.Description;
-import io.taffrail.gateway.link.GroupDirectory.Member;
+import io.taffrail.gateway.link.GroupAdmin.Description;
+import io.taffrail.gateway.link.GroupAdmin.Member;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v3.GroupResources.Consumer;
 import io.taffrail.gateway.rest.v3.GroupResources.ConsumerAssignment;
@@ -101,8 +101,8 @@ public final class ConsumerGroupsController {
             @PathVariable("topic") String topic,
             @PathVariable("partition") int partition) {
         Member member = member(groups.group(clusterId, name), consumer);
-        var asked = new TopicPartition(topic, partition);
-        if (!member.assigned().contains(asked)) {
+        var requested = new TopicPartition(topic, partition);
+        if (!member.assigned().contains(requested)) {
             throw Cluster.notFound(
                     404,
                     "Consumer "
@@ -110,10 +110,10 @@ public final class ConsumerGroupsController {
                             + " of group "
                             + name
                             + " is not assigned "
-                            + asked
+                            + requested
                             + ".");
         }
-        return resource(name, member, asked, clusterId, Addresses.of(request, clusterId));
+        return resource(name, member, requested, clusterId, Addresses.of(request, clusterId));
     }
 
     private static Member member(Description group, String id) {
@@ -126,7 +126,7 @@ public final class ConsumerGroupsController {
     }
 
     private ConsumerGroup resource(Description group, String clusterId, Addresses addresses) {
-        Integer coordinator = groups.shownCoordinator(group);
+        Integer coordinator = groups.advertisedCoordinator(group);
         String name = group.group();
         return new ConsumerGroup(
                 "KafkaConsumerGroup",

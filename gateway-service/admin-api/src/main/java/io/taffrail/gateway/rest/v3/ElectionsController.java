@@ -43,14 +43,14 @@ public final class ElectionsController {
     ResponseEntity<Listing<PartitionResult>> elect(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestBody Requests.Election asked) {
+            @RequestBody Requests.Election body) {
         MetadataImage before = cluster.image(clusterId);
-        boolean isUnclean = isUnclean(asked.electionType());
-        List<TopicPartition> partitions = partitions(asked.partitions());
+        boolean isUnclean = isUnclean(body.electionType());
+        List<TopicPartition> partitions = partitions(body.partitions());
         PlanRequest planRequest = PlanRequest.of(request);
         if (planRequest.isPlanned()) {
             List<Outcome> planned =
-                    cluster.answer(cluster.operations().electLeaders(isUnclean, partitions, true));
+                    cluster.await(cluster.operations().electLeaders(isUnclean, partitions, true));
             planRequest.confirm(() ->
                     PartitionResults.plan(
                             "elect_leaders",
@@ -65,11 +65,12 @@ public final class ElectionsController {
             partitions = planned.stream().map(Outcome::partition).toList();
         }
         List<Outcome> outcomes =
-                cluster.answer(cluster.operations().electLeaders(isUnclean, partitions));
+                cluster.await(cluster.operations().electLeaders(isUnclean, partitions));
         List<TopicPartition> elected =
-                outcomes.stream().filter(o -> o.refused() == null).map(Outcome::partition).toList();
-        cluster.awaitShown(
-                after -> elected.stream().allMatch(partition -> isShown(before, after, partition)));
+                outcomes.stream().filter(o -> o.error() == null).map(Outcome::partition).toList();
+        cluster.awaitVisible(after ->
+                elected.stream()
+                        .allMatch(partition -> isElectionVisible(before, after, partition)));
         return PartitionResults.of(
                 outcomes,
                 "KafkaLeaderElectionResultList",
@@ -80,7 +81,7 @@ public final class ElectionsController {
      * Compares epochs, because every election increases the epoch, and the leader may already have
      * changed again.
      */
-    private static boolean isShown(
+    private static boolean isElectionVisible(
             MetadataImage before, MetadataImage after, TopicPartition partition) {
         PartitionImage was = before.partition(partition.topic(), partition.partition());
         PartitionImage now = after.partition(partition.topic(), partition.partition());

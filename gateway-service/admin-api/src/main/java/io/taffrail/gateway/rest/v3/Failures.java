@@ -40,18 +40,18 @@ public class Failures {
 
     @ExceptionHandler
     ResponseEntity<?> onPlan(PlanException failure, HttpServletRequest request) {
-        return answer(PlanRequest.of(request).problem(failure), request);
+        return respond(PlanRequest.of(request).problem(failure), request);
     }
 
     @ExceptionHandler
     ResponseEntity<?> onProblem(ProblemException failure, HttpServletRequest request) {
-        return answer(failure.problem(), request);
+        return respond(failure.problem(), request);
     }
 
-    /** {@link RequestReader} explains errors within a body; here the body is missing. */
+    /** {@link AdminRequestReader} explains errors within a body; here the body is missing. */
     @ExceptionHandler
     ResponseEntity<?> onBody(HttpMessageNotReadableException failure, HttpServletRequest request) {
-        return answer(
+        return respond(
                 Problem.badRequest(
                         "The request body is missing or incomplete. Send one JSON object."),
                 request);
@@ -60,7 +60,7 @@ public class Failures {
     @ExceptionHandler
     ResponseEntity<?> onNumber(
             MethodArgumentTypeMismatchException failure, HttpServletRequest request) {
-        return answer(
+        return respond(
                 Problem.badRequest(
                         failure.getName()
                                 + " "
@@ -74,7 +74,7 @@ public class Failures {
     @ExceptionHandler
     ResponseEntity<?> onMediaType(
             HttpMediaTypeNotSupportedException failure, HttpServletRequest request) {
-        return answer(Problem.isNotJson(request.getContentType()), request);
+        return respond(Problem.notJson(request.getContentType()), request);
     }
 
     @ExceptionHandler
@@ -82,7 +82,7 @@ public class Failures {
         if (failure instanceof ErrorResponse known) {
             int status = known.getStatusCode().value();
             String detail = known.getBody().getDetail();
-            return answer(
+            return respond(
                     new Problem(
                             status,
                             status,
@@ -93,10 +93,10 @@ public class Failures {
                     request);
         }
         LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), failure);
-        return answer(Problem.internalError(), request);
+        return respond(Problem.internalError(), request);
     }
 
-    protected static ResponseEntity<?> answer(Problem problem, HttpServletRequest request) {
+    protected static ResponseEntity<?> respond(Problem problem, HttpServletRequest request) {
         String accept = request.getHeader("Accept");
         String path = request.getServletPath();
         boolean isOurForm =

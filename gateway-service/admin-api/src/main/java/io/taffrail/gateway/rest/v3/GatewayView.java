@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.ClusterView;
-import io.taffrail.plan.Partition;
+import io.taffrail.plan.PlannedPartition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** The view of the cluster for the plans of one request, with the caller's permissions. */
 record GatewayView(Cluster cluster, PartitionReader reader) implements ClusterView {
 
-    static TopicPartition linked(Partition partition) {
+    static TopicPartition toTopicPartition(PlannedPartition partition) {
         return new TopicPartition(partition.topic(), partition.number());
     }
 
@@ -25,37 +25,39 @@ record GatewayView(Cluster cluster, PartitionReader reader) implements ClusterVi
     }
 
     @Override
-    public Map<Partition, Long> committed(String group) {
-        Map<TopicPartition, Long> all = cluster.answer(cluster.groupDirectory().offsets(group));
+    public Map<PlannedPartition, Long> committed(String group) {
+        Map<TopicPartition, Long> all = cluster.await(cluster.groupDirectory().offsets(group));
         MetadataImage image = cluster.image();
-        Map<Partition, Long> committed = new TreeMap<>();
+        Map<PlannedPartition, Long> committed = new TreeMap<>();
         all.forEach((partition, offset) -> {
             if (image.partition(partition.topic(), partition.partition()) != null) {
-                committed.put(new Partition(partition.topic(), partition.partition()), offset);
+                committed.put(
+                        new PlannedPartition(partition.topic(), partition.partition()), offset);
             }
         });
         return committed;
     }
 
     @Override
-    public Map<Partition, Long> startOffsets(Collection<Partition> partitions) {
+    public Map<PlannedPartition, Long> startOffsets(Collection<PlannedPartition> partitions) {
         return offsetsAt(partitions, PartitionReader.EARLIEST);
     }
 
     @Override
-    public Map<Partition, Long> endOffsets(Collection<Partition> partitions) {
+    public Map<PlannedPartition, Long> endOffsets(Collection<PlannedPartition> partitions) {
         return offsetsAt(partitions, PartitionReader.LATEST);
     }
 
     @Override
-    public Map<Partition, Long> offsetsAt(Collection<Partition> partitions, long timestampMs) {
-        Map<Partition, Long> offsets = new HashMap<>();
-        reader.offsets(partitions.stream().map(GatewayView::linked).toList(), timestampMs)
+    public Map<PlannedPartition, Long> offsetsAt(
+            Collection<PlannedPartition> partitions, long timestampMs) {
+        Map<PlannedPartition, Long> offsets = new HashMap<>();
+        reader.offsets(partitions.stream().map(GatewayView::toTopicPartition).toList(), timestampMs)
                 .join()
                 .forEach((partition, offset) ->
                         offsets.put(
-                                new Partition(partition.topic(), partition.partition()),
-                                Cluster.given(offset)));
+                                new PlannedPartition(partition.topic(), partition.partition()),
+                                Cluster.valueOrThrow(offset)));
         return offsets;
     }
 }

@@ -2,8 +2,8 @@ package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupDirectory.Description;
-import io.taffrail.gateway.link.GroupDirectory.Member;
+import io.taffrail.gateway.link.GroupAdmin.Description;
+import io.taffrail.gateway.link.GroupAdmin.Member;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v3.GroupResources.ConsumerGroupLagSummary;
 import io.taffrail.gateway.rest.v3.GroupResources.ConsumerLag;
@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
 public final class GroupLagsController {
 
     /** The placeholder for a partition that is not assigned to a member. */
-    private static final Member NO_READER = new Member("", null, "", "", Set.of());
+    private static final Member UNASSIGNED = new Member("", null, "", "", Set.of());
 
     private final ConsumerGroups groups;
 
@@ -53,7 +53,7 @@ public final class GroupLagsController {
                                                 + " has no lag, because it has no assigned"
                                                 + " partitions and no committed offsets."));
         var addresses = Addresses.of(request, clusterId);
-        Member owner = orNobody(group.owner(max.partition()));
+        Member owner = orUnassigned(group.owner(max.partition()));
         TopicPartition where = max.partition();
         return new ConsumerGroupLagSummary(
                 "KafkaConsumerGroupLagSummary",
@@ -94,11 +94,11 @@ public final class GroupLagsController {
             @PathVariable("group") String name,
             @PathVariable("topic") String topic,
             @PathVariable("partition") int partition) {
-        var asked = new TopicPartition(topic, partition);
+        var requested = new TopicPartition(topic, partition);
         Description group = groups.group(clusterId, name);
         Lag found =
                 groups.lags(group).stream()
-                        .filter(lag -> lag.partition().equals(asked))
+                        .filter(lag -> lag.partition().equals(requested))
                         .findFirst()
                         .orElseThrow(() ->
                                 Cluster.notFound(
@@ -106,14 +106,14 @@ public final class GroupLagsController {
                                         "Group "
                                                 + name
                                                 + " has no assignment and no committed offset for "
-                                                + asked
+                                                + requested
                                                 + "."));
         return resource(group, found, clusterId, Addresses.of(request, clusterId));
     }
 
     private ConsumerLag resource(
             Description group, Lag lag, String clusterId, Addresses addresses) {
-        Member owner = orNobody(group.owner(lag.partition()));
+        Member owner = orUnassigned(group.owner(lag.partition()));
         TopicPartition where = lag.partition();
         return new ConsumerLag(
                 "KafkaConsumerLag",
@@ -134,7 +134,7 @@ public final class GroupLagsController {
                 owner.clientId());
     }
 
-    private static Member orNobody(@Nullable Member member) {
-        return member == null ? NO_READER : member;
+    private static Member orUnassigned(@Nullable Member member) {
+        return member == null ? UNASSIGNED : member;
     }
 }

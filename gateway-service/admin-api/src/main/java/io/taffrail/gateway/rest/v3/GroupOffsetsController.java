@@ -4,12 +4,12 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
-import io.taffrail.gateway.link.GroupDirectory.Description;
+import io.taffrail.gateway.link.GroupAdmin.Description;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v3.GroupResources.OffsetChange;
 import io.taffrail.gateway.rest.v3.GroupResources.OffsetReset;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.plan.Partition;
+import io.taffrail.plan.PlannedPartition;
 import io.taffrail.plan.ResetPlan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -72,14 +72,14 @@ public final class GroupOffsetsController {
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("group") String name,
-            @RequestBody Requests.OffsetReset asked) {
+            @RequestBody Requests.OffsetReset body) {
         PlanRequest planRequest = PlanRequest.of(request);
         Description group = groups.group(clusterId, name);
-        String to = asked.to();
+        String to = body.to();
         if (to == null) {
             throw Cluster.invalid("The field to is required. Specify the group's new position.");
         }
-        ResetPlan plan = resets.plan(group, to, selection(asked));
+        ResetPlan plan = resets.plan(group, to, selection(body));
         String planId = planRequest.verify(plan.plan());
         if (!planRequest.isDryRun()) {
             resets.apply(group, plan);
@@ -98,17 +98,17 @@ public final class GroupOffsetsController {
                 planId);
     }
 
-    private static ResetPlan.@Nullable Selection selection(Requests.OffsetReset asked) {
-        if (asked.topics() == null && asked.partitions() == null) {
+    private static ResetPlan.@Nullable Selection selection(Requests.OffsetReset body) {
+        if (body.topics() == null && body.partitions() == null) {
             return null;
         }
         List<Requests.PartitionName> partitions =
-                Objects.requireNonNullElse(asked.partitions(), List.of());
+                Objects.requireNonNullElse(body.partitions(), List.of());
         return new ResetPlan.Selection(
-                Objects.requireNonNullElse(asked.topics(), List.of()),
+                Objects.requireNonNullElse(body.topics(), List.of()),
                 partitions.stream()
                         .map(each -> Requests.partition(each.topicName(), each.partitionId()))
-                        .map(each -> new Partition(each.topic(), each.partition()))
+                        .map(each -> new PlannedPartition(each.topic(), each.partition()))
                         .toList());
     }
 
@@ -159,7 +159,7 @@ public final class GroupOffsetsController {
             @PathVariable("group") String name,
             @PathVariable("topic") String topic) {
         Description group = groups.group(clusterId, name);
-        resets.forget(group, topic, partitions(clusterId, topic));
+        resets.deleteOffsets(group, topic, partitions(clusterId, topic));
         return ResponseEntity.noContent().build();
     }
 
@@ -174,7 +174,7 @@ public final class GroupOffsetsController {
             @PathVariable("partition") int partition) {
         Description group = groups.group(clusterId, name);
         cluster.partition(clusterId, topic, partition);
-        resets.forget(group, topic, List.of(new TopicPartition(topic, partition)));
+        resets.deleteOffsets(group, topic, List.of(new TopicPartition(topic, partition)));
         return ResponseEntity.noContent().build();
     }
 }

@@ -2,21 +2,21 @@ package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.GroupAdmin.Description;
+import io.taffrail.gateway.link.GroupAdmin.Member;
 import io.taffrail.gateway.link.GroupCalls.Committed;
-import io.taffrail.gateway.link.GroupDirectory.Description;
-import io.taffrail.gateway.link.GroupDirectory.Member;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.OffsetToken;
-import io.taffrail.plan.Partition;
 import io.taffrail.plan.Plan;
+import io.taffrail.plan.PlannedPartition;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.ResetPlan;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class GroupResets {
      */
     ResetPlan plan(Description group, String to, ResetPlan.@Nullable Selection selection) {
         Position position = ResetPlan.parse(to, groups.nowMs());
-        refuseWhileActive(group);
+        requireInactive(group);
         if (position instanceof Position.Group other) {
             groups.group(cluster.image().clusterId(), other.group());
         }
@@ -69,30 +69,31 @@ public final class GroupResets {
         }
         Map<TopicPartition, Long> offsets = new HashMap<>();
         plan.moves()
-                .forEach(move -> offsets.put(GatewayView.linked(move.partition()), move.after()));
-        Answer<Committed> answer =
+                .forEach(move ->
+                        offsets.put(GatewayView.toTopicPartition(move.partition()), move.after()));
+        CallResult<Committed> response =
                 cluster.groupCalls().commit(group.group(), NO_MEMBER, NO_EPOCH, offsets).join();
-        if (answer instanceof Answer.Refused<Committed> refused) {
+        if (response instanceof CallResult.Failure<Committed> rejected) {
             boolean hasMembersNow =
-                    switch (refused.rejected().reason()) {
+                    switch (rejected.rejected().reason()) {
                         case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, STALE_MEMBER_EPOCH -> true;
                         default -> false;
                     };
             if (hasMembersNow) {
-                refuseWhileActive(groups.group(cluster.image().clusterId(), group.group()));
+                requireInactive(groups.group(cluster.image().clusterId(), group.group()));
             }
-            throw new ProblemException(Cluster.problem(refused.rejected()));
+            throw new ProblemException(Cluster.problem(rejected.rejected()));
         }
     }
 
     void delete(Description group) {
-        refuseWhileActive(group);
+        requireInactive(group);
         PlanRequest.ofThread().confirm(() -> deletion(group.group()));
-        cluster.answer(cluster.groupDirectory().delete(group.group()));
+        cluster.await(cluster.groupDirectory().delete(group.group()));
     }
 
     private Plan deletion(String group) {
-        Map<Partition, Long> offsets = view.committed(group);
+        Map<PlannedPartition, Long> offsets = view.committed(group);
         List<Effect> effects = new ArrayList<>(List.of(Effect.ofGroupDeletion(group, offsets)));
         if (!cluster.caller().now().isUnlimited()) {
             effects.add(Effect.HIDDEN_OFFSETS);
@@ -105,9 +106,9 @@ public final class GroupResets {
     /**
      * @param partitions partitions of the topic
      */
-    void forget(Description group, String topic, List<TopicPartition> partitions) {
+    void deleteOffsets(Description group, String topic, List<TopicPartition> partitions) {
         PlanRequest.ofThread().confirm(() -> offsetDeletion(group, topic, partitions));
-        cluster.answer(cluster.groupDirectory().forget(group.group(), partitions));
+        cluster.await(cluster.groupDirectory().deleteOffsets(group.group(), partitions));
     }
 
     private Plan offsetDeletion(Description group, String topic, List<TopicPartition> partitions) {
@@ -126,7 +127,8 @@ public final class GroupResets {
         UUID topicId = view.topic(topic).id();
         List<Map<String, @Nullable Object>> targets =
                 view.committed(group.group()).entrySet().stream()
-                        .filter(each -> partitions.contains(GatewayView.linked(each.getKey())))
+                        .filter(each ->
+                                partitions.contains(GatewayView.toTopicPartition(each.getKey())))
                         .map(each ->
                                 Plan.target(
                                         "consumer_group_id",
@@ -147,7 +149,7 @@ public final class GroupResets {
                 .withEffects(() -> List.of(new Effect(text, true)));
     }
 
-    private static void refuseWhileActive(Description group) {
+    private static void requireInactive(Description group) {
         List<Member> members = group.members();
         if (members.isEmpty()) {
             return;
@@ -156,7 +158,7 @@ public final class GroupResets {
         String named = clients.stream().limit(MEMBERS_NAMED_MAX).collect(Collectors.joining(", "));
         throw new ProblemException(
                 Cluster.problem(
-                        new Rejected(
+                        new Rejection(
                                 ErrorCode.NON_EMPTY_GROUP,
                                 "Group "
                                         + group.group()

@@ -52,6 +52,7 @@ final class GroupResources {
     /**
      * The group's lag in a partition. The fields between {@code lag} and the consumer are not in
      * Confluent's API.
+     *
      * @param currentOffset the next record to read; the log start offset if nothing was committed
      * @param lag the records left to read; the whole log if nothing was committed
      * @param lagSeconds the age of the first unread record; 0 if there is none, null if unknown
@@ -78,8 +79,9 @@ final class GroupResources {
 
     /**
      * The group's maximum lag.
+     *
      * @param maxLagSeconds the maximum over all partitions, or null if unknown; not in Confluent's
-     * API
+     *     API
      */
     record ConsumerGroupLagSummary(
             String kind,
@@ -99,6 +101,7 @@ final class GroupResources {
 
     /**
      * The result of an offset reset or of its dry run.
+     *
      * @param dryRun whether nothing was changed
      * @param totalLagBefore the records that were left to read in these partitions
      * @param position the planned offsets as a token; null if no partition is selected
@@ -117,9 +120,10 @@ final class GroupResources {
 
     /**
      * The offset change of one partition.
+     *
      * @param before the previously committed offset, or null
      * @param isClamped whether the requested offset is outside the log, so that the nearest one was
-     * used; {@code note} has the details
+     *     used; {@code note} has the details
      */
     record OffsetChange(
             @JsonProperty("topic_name") String topicName,

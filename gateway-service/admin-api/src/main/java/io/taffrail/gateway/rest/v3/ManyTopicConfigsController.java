@@ -3,7 +3,7 @@ package io.taffrail.gateway.rest.v3;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.rest.v3.Resources.TopicFailure;
@@ -42,33 +42,32 @@ public final class ManyTopicConfigsController {
     @PostMapping("/-/configs:alter")
     ResponseEntity<?> alter(
             @PathVariable("cluster") String clusterId,
-            @RequestBody Requests.TopicsAlterations asked) {
-        Map<String, List<ConfigChange>> changes = changes(clusterId, asked);
+            @RequestBody Requests.TopicsAlterations body) {
+        Map<String, List<ConfigChange>> changes = changes(clusterId, body);
         PlanRequest request = PlanRequest.ofThread();
         if (!request.isDryRun()) {
             request.confirm(() -> plan(changes));
         }
-        boolean isOnlyChecked = request.isDryRun() || Boolean.TRUE.equals(asked.validateOnly());
-        Map<String, CompletableFuture<Answer<Done>>> answers = new LinkedHashMap<>();
+        boolean validateOnly = request.isDryRun() || Boolean.TRUE.equals(body.validateOnly());
+        Map<String, CompletableFuture<CallResult<Done>>> responses = new LinkedHashMap<>();
         changes.forEach((topic, ofTopic) ->
-                answers.put(
+                responses.put(
                         topic,
                         cluster.admin()
-                                .alterConfigs(
-                                        ConfigResource.topic(topic), ofTopic, isOnlyChecked)));
+                                .alterConfigs(ConfigResource.topic(topic), ofTopic, validateOnly)));
         List<TopicFailure> failures = new ArrayList<>();
-        answers.forEach((topic, answer) -> {
-            if (answer.join() instanceof Answer.Refused<Done> refused) {
-                Problem problem = Cluster.problem(refused.rejected());
+        responses.forEach((topic, response) -> {
+            if (response.join() instanceof CallResult.Failure<Done> rejected) {
+                Problem problem = Cluster.problem(rejected.rejected());
                 failures.add(new TopicFailure(topic, problem.errorCode(), problem.detail()));
                 changes.remove(topic);
             }
         });
-        if (!isOnlyChecked) {
-            cluster.awaitShown(image ->
+        if (!validateOnly) {
+            cluster.awaitVisible(image ->
                     changes.entrySet().stream()
                             .allMatch(each ->
-                                    ConfigChanges.areShown(
+                                    ConfigChanges.areApplied(
                                             image.configs(ConfigResource.topic(each.getKey())),
                                             each.getValue())));
         }
@@ -90,9 +89,9 @@ public final class ManyTopicConfigsController {
     }
 
     private Map<String, List<ConfigChange>> changes(
-            String clusterId, Requests.TopicsAlterations asked) {
+            String clusterId, Requests.TopicsAlterations body) {
         cluster.image(clusterId);
-        List<Requests.TopicAlterations> data = asked.data();
+        List<Requests.TopicAlterations> data = body.data();
         if (data == null) {
             throw Cluster.invalid(
                     "The field data is required. It lists the topics and their changes.");
@@ -106,7 +105,7 @@ public final class ManyTopicConfigsController {
             cluster.topic(clusterId, topic);
             List<ConfigChange> ofTopic =
                     ConfigChanges.of(each.configs(), "configs of topic " + topic);
-            ConfigChanges.requireKnown(ofTopic, TopicConfigs.all(), TopicConfigs::refusal);
+            ConfigChanges.requireKnown(ofTopic, TopicConfigs.all(), TopicConfigs::rejection);
             changes.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(ofTopic);
         }
         return changes;

@@ -114,7 +114,7 @@ public final class MembersController {
         }
         Rebalances.requireLevel(image);
         cluster.require(Operation.ALTER_CONFIGS, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
-        Quorum quorum = cluster.answer(cluster.operations().describeQuorum());
+        Quorum quorum = cluster.await(cluster.operations().describeQuorum());
         Voter first = quorum.voters().getFirst();
         if (LOOPBACK.matcher(host).matches()
                 != LOOPBACK.matcher(String.valueOf(first.host())).matches()) {
@@ -210,7 +210,7 @@ public final class MembersController {
             throw Cluster.invalid(
                     "This node has security settings but no node secret, so other nodes cannot authenticate. Set taffrail.security.node-secret-file to the same secret on all nodes, or use `taffrail secure`.");
         }
-        ClusterSettings.joinObjection(image, settings)
+        ClusterSettings.joinRejection(image, settings)
                 .ifPresent(why -> {
                     throw Cluster.invalid(why);
                 });
@@ -276,7 +276,7 @@ public final class MembersController {
     }
 
     private void append(JoinedNode member) {
-        cluster.carryOut(
+        cluster.execute(
                 cluster.admin()
                         .alterConfigs(
                                 ConfigResource.ALL_BROKERS,

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.rest.v3;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.rest.v3.RebalanceResources.Risk;
 import io.taffrail.kernel.balance.JoinedNode;
@@ -22,7 +22,7 @@ final class NodeLossRisks {
     private NodeLossRisks() {}
 
     /** The risks, in the order in which to apply their remedies. */
-    static List<Risk> of(MetadataImage image, Answer<ClusterOperations.Quorum> quorum) {
+    static List<Risk> of(MetadataImage image, CallResult<ClusterOperations.Quorum> quorum) {
         boolean hasAllRoles =
                 image.brokers().stream()
                         .anyMatch(node -> JoinedNode.sibling(image, node).isPresent());

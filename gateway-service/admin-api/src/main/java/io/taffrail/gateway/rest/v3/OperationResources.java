@@ -29,6 +29,7 @@ final class OperationResources {
 
     /**
      * The result for one partition of a multi-partition request.
+     *
      * @param errorCode 200 on success
      * @param message null on success
      */
@@ -40,6 +41,7 @@ final class OperationResources {
 
     /**
      * The result of a record deletion or of its dry run.
+     *
      * @param dryRun whether nothing was deleted
      * @param recordsCount the number of deleted offsets in all partitions
      * @param position the planned offsets as a token; null if no partition is selected
@@ -62,6 +64,7 @@ final class OperationResources {
 
     /**
      * The deletion in one partition.
+     *
      * @param logStartOffset the log start offset before the deletion
      * @param newStartOffset the log start offset afterwards
      */
@@ -74,6 +77,7 @@ final class OperationResources {
 
     /**
      * The result of an import of topic definitions or of its dry run.
+     *
      * @param dryRun whether nothing was changed
      * @param unchangedCount the number of topics that already match the file
      */
@@ -90,6 +94,7 @@ final class OperationResources {
 
     /**
      * The changes to one topic.
+     *
      * @param mayDeleteRecords whether retention or compaction keeps less than before
      */
     record ImportedTopic(
@@ -100,6 +105,7 @@ final class OperationResources {
 
     /**
      * The progress of a broker's drain.
+     *
      * @param isDrained whether it no longer leads any partition
      * @param leadersCount the partitions that it leads, because no other in-sync replica is alive
      * @param replicasCount the partitions that it has a replica of; a drain does not move them
@@ -116,6 +122,7 @@ final class OperationResources {
 
     /**
      * The controller quorum.
+     *
      * @param committedIndex the last entry that a majority has
      */
     record Quorum(
@@ -129,6 +136,7 @@ final class OperationResources {
 
     /**
      * A voting controller.
+     *
      * @param lastIndex the last entry that it is known to have; null if unknown to the leader
      * @param lag the number of committed entries that it lacks; null if unknown to the leader
      */

@@ -20,14 +20,14 @@ import org.springframework.http.ResponseEntity;
 /** Builds the response to a request for several partitions, each of which has its own outcome. */
 final class PartitionResults {
 
-    private static final int DONE = 200;
+    private static final int SUCCESS = 200;
 
     private PartitionResults() {}
 
     /** 200 if all succeeded, otherwise 207 (RFC 4918). */
     static ResponseEntity<Listing<PartitionResult>> of(
             List<Outcome> outcomes, String kind, ListMetadata metadata) {
-        boolean isAllDone = outcomes.stream().allMatch(outcome -> outcome.refused() == null);
+        boolean isAllDone = outcomes.stream().allMatch(outcome -> outcome.error() == null);
         List<PartitionResult> results = outcomes.stream().map(PartitionResults::result).toList();
         return ResponseEntity.status(isAllDone ? HttpStatus.OK : HttpStatus.MULTI_STATUS)
                 .body(new Listing<>(kind, metadata, results));
@@ -59,18 +59,18 @@ final class PartitionResults {
             if (partition != null) {
                 target.putAll(details.apply(name, partition));
             }
-            target.put("error", outcome.refused() == null ? null : outcome.refused().message());
+            target.put("error", outcome.error() == null ? null : outcome.error().message());
             targets.add(target);
         }
         return new Plan(operation, targets);
     }
 
     private static PartitionResult result(Outcome outcome) {
-        var refused = outcome.refused();
+        var rejected = outcome.error();
         return new PartitionResult(
                 outcome.partition().topic(),
                 outcome.partition().partition(),
-                refused == null ? DONE : Cluster.problem(refused).errorCode(),
-                refused == null ? null : refused.message());
+                rejected == null ? SUCCESS : Cluster.problem(rejected).errorCode(),
+                rejected == null ? null : rejected.message());
     }
 }

@@ -7,17 +7,17 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
+import io.taffrail.gateway.link.TransactionDirectory.Filter;
 import io.taffrail.gateway.link.TransactionDirectory.Listed;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
-import io.taffrail.gateway.link.TransactionDirectory.Wanted;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.gateway.rest.v3.TransactionResources.OpenInPartition;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class PartitionTransactionsController {
 
     /**
      * @param directory reports whether a coordinator tracks a transaction, including those that the
-     * caller may not see
+     *     caller may not see
      */
     public PartitionTransactionsController(Cluster cluster, TransactionDirectory directory) {
         this.cluster = cluster;
@@ -94,10 +94,11 @@ public final class PartitionTransactionsController {
 
     private List<OpenInPartition> open(
             List<TopicPartition> partitions, String clusterId, Addresses addresses) {
-        Map<TopicPartition, Answer<List<Open>>> answers =
+        Map<TopicPartition, CallResult<List<Open>>> responses =
                 cluster.transactionDirectory().openIn(partitions).join();
         Map<TopicPartition, List<Open>> open = new HashMap<>();
-        answers.forEach((partition, answer) -> open.put(partition, Cluster.given(answer)));
+        responses.forEach(
+                (partition, response) -> open.put(partition, Cluster.valueOrThrow(response)));
         Map<Long, String> ids = ids(open.values().stream().flatMap(List::stream).toList());
         List<OpenInPartition> all = new ArrayList<>();
         for (TopicPartition partition : partitions) {
@@ -121,7 +122,7 @@ public final class PartitionTransactionsController {
         open.forEach(each -> producers.add(each.producerId()));
         Map<Long, String> ids = new HashMap<>();
         if (!producers.isEmpty()) {
-            cluster.answer(directory.list(Wanted.openOf(producers)))
+            cluster.await(directory.list(Filter.openOf(producers)))
                     .forEach((Listed each) -> ids.put(each.producerId(), each.id()));
         }
         return ids;
@@ -133,7 +134,7 @@ public final class PartitionTransactionsController {
             @Nullable String id,
             String clusterId,
             Addresses addresses) {
-        boolean isShown =
+        boolean isVisible =
                 id != null
                         && cluster.caller()
                                 .now()
@@ -152,7 +153,7 @@ public final class PartitionTransactionsController {
                 open.producerEpoch(),
                 open.startOffset(),
                 IsoTime.format(open.lastMs()),
-                isShown ? id : null,
+                isVisible ? id : null,
                 id == null);
     }
 
@@ -181,9 +182,9 @@ public final class PartitionTransactionsController {
             @PathVariable("producer") long producerId) {
         cluster.partition(clusterId, name, number);
         var partition = new TopicPartition(name, number);
-        Answer<List<Open>> open = directory.openIn(List.of(partition)).join().get(partition);
+        CallResult<List<Open>> open = directory.openIn(List.of(partition)).join().get(partition);
         Open found =
-                (open == null ? List.<Open>of() : Cluster.given(open))
+                (open == null ? List.<Open>of() : Cluster.valueOrThrow(open))
                         .stream()
                                 .filter(each -> each.producerId() == producerId)
                                 .findFirst()
@@ -199,7 +200,7 @@ public final class PartitionTransactionsController {
         if (id != null) {
             throw new ProblemException(
                     Problem.of(
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.INVALID_TXN_STATE,
                                     "The transaction of producer "
                                             + producerId
@@ -223,7 +224,7 @@ public final class PartitionTransactionsController {
                                 found.producerEpoch(),
                                 "start_offset",
                                 found.startOffset()));
-        cluster.carryOut(cluster.transactionDirectory().abort(partition, found));
+        cluster.execute(cluster.transactionDirectory().abort(partition, found));
         return ResponseEntity.noContent().build();
     }
 }

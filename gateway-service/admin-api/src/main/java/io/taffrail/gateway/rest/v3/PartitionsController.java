@@ -147,11 +147,9 @@ public final class PartitionsController {
                 name,
                 number,
                 isEarliest
-                        ? cluster.answer(reader.offset(key, PartitionReader.EARLIEST, known))
+                        ? cluster.await(reader.offset(key, PartitionReader.EARLIEST, known))
                         : null,
-                isLatest
-                        ? cluster.answer(reader.offset(key, PartitionReader.LATEST, known))
-                        : null);
+                isLatest ? cluster.await(reader.offset(key, PartitionReader.LATEST, known)) : null);
     }
 
     private static Partition resource(

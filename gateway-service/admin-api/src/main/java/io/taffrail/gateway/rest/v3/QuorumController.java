@@ -35,7 +35,7 @@ public final class QuorumController {
     @GetMapping
     Quorum get(HttpServletRequest request, @PathVariable("cluster") String clusterId) {
         cluster.image(clusterId);
-        ClusterOperations.Quorum quorum = cluster.answer(cluster.operations().describeQuorum());
+        ClusterOperations.Quorum quorum = cluster.await(cluster.operations().describeQuorum());
         return new Quorum(
                 "KafkaQuorum",
                 Addresses.of(request, clusterId).quorum(),
@@ -54,11 +54,11 @@ public final class QuorumController {
     Quorum add(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestBody Requests.Voter asked) {
+            @RequestBody Requests.Voter body) {
         cluster.image(clusterId);
-        Integer id = asked.controllerId();
-        String host = asked.host();
-        Integer port = asked.port();
+        Integer id = body.controllerId();
+        String host = body.host();
+        Integer port = body.port();
         if (id == null || host == null || port == null) {
             throw Cluster.invalid(
                     "The fields controller_id, host and port are required. They"
@@ -68,7 +68,7 @@ public final class QuorumController {
             throw Cluster.invalid(
                     "Port " + port + " is out of range. Use a port from 1 to " + PORT_MAX + ".");
         }
-        cluster.answer(cluster.operations().addVoter(id, host, port));
+        cluster.await(cluster.operations().addVoter(id, host, port));
         return get(request, clusterId);
     }
 
@@ -78,12 +78,12 @@ public final class QuorumController {
             @PathVariable("cluster") String clusterId, @PathVariable("controller") int id) {
         cluster.image(clusterId);
         PlanRequest.ofThread().confirm(() -> removal(id));
-        cluster.answer(cluster.operations().removeVoter(id));
+        cluster.await(cluster.operations().removeVoter(id));
         return ResponseEntity.noContent().build();
     }
 
     private Plan removal(int id) {
-        ClusterOperations.Quorum quorum = cluster.answer(cluster.operations().describeQuorum());
+        ClusterOperations.Quorum quorum = cluster.await(cluster.operations().describeQuorum());
         ClusterOperations.Voter voter =
                 quorum.voters().stream()
                         .filter(each -> each.id() == id)

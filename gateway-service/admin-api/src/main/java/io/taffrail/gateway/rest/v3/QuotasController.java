@@ -41,7 +41,7 @@ public final class QuotasController {
         return new Listing<>(
                 "KafkaQuotaList",
                 Addresses.of(request, clusterId).list("quotas"),
-                new TreeMap<>(cluster.answer(cluster.accessAdmin().quotas()))
+                new TreeMap<>(cluster.await(cluster.accessAdmin().quotas()))
                         .entrySet().stream()
                                 .map(quota -> resource(clusterId, quota.getKey(), quota.getValue()))
                                 .toList());
@@ -52,26 +52,29 @@ public final class QuotasController {
         return new Quota(
                 "KafkaQuota",
                 clusterId,
-                shown(entity.user()),
-                shown(entity.clientId()),
-                shown(entity.ip()),
+                externalName(entity.user()),
+                externalName(entity.clientId()),
+                externalName(entity.ip()),
                 values);
     }
 
-    private static @Nullable String shown(@Nullable String name) {
+    private static @Nullable String externalName(@Nullable String name) {
         return QuotaEntity.DEFAULT.equals(name) ? DEFAULT : name;
     }
 
     /** Sets the given quotas and keeps the others. A null value removes a quota. */
     @PostMapping("/quotas:alter")
     ResponseEntity<Void> alter(
-            @PathVariable("cluster") String clusterId, @RequestBody Requests.QuotaChange asked) {
+            @PathVariable("cluster") String clusterId, @RequestBody Requests.QuotaChange body) {
         cluster.image(clusterId);
         var entity =
-                new QuotaEntity(meant(asked.user()), meant(asked.clientId()), meant(asked.ip()));
-        Map<String, @Nullable Double> values = asked.quotas();
-        boolean isForNobody = entity.equals(new QuotaEntity(null, null, null));
-        if (values == null || values.isEmpty() || isForNobody) {
+                new QuotaEntity(
+                        internalName(body.user()),
+                        internalName(body.clientId()),
+                        internalName(body.ip()));
+        Map<String, @Nullable Double> values = body.quotas();
+        boolean isEntityMissing = entity.equals(new QuotaEntity(null, null, null));
+        if (values == null || values.isEmpty() || isEntityMissing) {
             throw Cluster.invalid(
                     "Specify the entity with user, client_id or ip, and at least one"
                             + " value in quotas.");
@@ -80,11 +83,11 @@ public final class QuotasController {
                 .confirm(
                         () -> plan(entity, values),
                         () ->
-                                cluster.carryOut(
+                                cluster.execute(
                                         cluster.accessAdmin().setQuotas(entity, values, true)));
-        cluster.carryOut(
+        cluster.execute(
                 cluster.accessAdmin().setQuotas(entity, values),
-                image -> areShown(image, entity, values));
+                image -> areApplied(image, entity, values));
         return ResponseEntity.noContent().build();
     }
 
@@ -97,11 +100,11 @@ public final class QuotasController {
                         .map(name ->
                                 Plan.target(
                                         "user",
-                                        shown(entity.user()),
+                                        externalName(entity.user()),
                                         "client_id",
-                                        shown(entity.clientId()),
+                                        externalName(entity.clientId()),
                                         "ip",
-                                        shown(entity.ip()),
+                                        externalName(entity.ip()),
                                         "name",
                                         name,
                                         "before",
@@ -111,11 +114,11 @@ public final class QuotasController {
                         .toList());
     }
 
-    private static @Nullable String meant(@Nullable String name) {
+    private static @Nullable String internalName(@Nullable String name) {
         return DEFAULT.equals(name) ? QuotaEntity.DEFAULT : name;
     }
 
-    private static boolean areShown(
+    private static boolean areApplied(
             MetadataImage image, QuotaEntity entity, Map<String, @Nullable Double> values) {
         Map<String, Double> present = image.access().quotas().get(entity);
         return values.entrySet().stream()

@@ -39,7 +39,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "reassignments (v3)")
 public final class ReassignmentsController {
 
-    private static final String KIND_OF_LIST = "KafkaReassignmentList";
+    private static final String LIST_KIND = "KafkaReassignmentList";
 
     private final Cluster cluster;
 
@@ -52,10 +52,10 @@ public final class ReassignmentsController {
             HttpServletRequest request, @PathVariable("cluster") String clusterId) {
         var addresses = Addresses.of(request, clusterId);
         return new Listing<>(
-                KIND_OF_LIST,
+                LIST_KIND,
                 addresses.list("topics", "-", "partitions", "-", "reassignment"),
                 cluster.topics(clusterId).stream()
-                        .flatMap(topic -> underWay(topic, clusterId, addresses))
+                        .flatMap(topic -> inProgress(topic, clusterId, addresses))
                         .toList());
     }
 
@@ -67,9 +67,9 @@ public final class ReassignmentsController {
         TopicImage topic = cluster.topic(clusterId, name);
         var addresses = Addresses.of(request, clusterId);
         return new Listing<>(
-                KIND_OF_LIST,
+                LIST_KIND,
                 addresses.list("topics", name, "partitions", "-", "reassignment"),
-                underWay(topic, clusterId, addresses).toList());
+                inProgress(topic, clusterId, addresses).toList());
     }
 
     @GetMapping("/{topic}/partitions/{partition}/reassignment")
@@ -96,15 +96,15 @@ public final class ReassignmentsController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name,
             @PathVariable("partition") int number,
-            @RequestBody Requests.Replicas asked) {
+            @RequestBody Requests.Replicas body) {
         cluster.partition(clusterId, name, number);
-        List<Integer> replicas = asked.replicas();
+        List<Integer> replicas = body.replicas();
         if (replicas == null) {
             throw Cluster.invalid(
                     "The field replicas is required. List the broker ids, with the"
                             + " preferred leader first. To cancel a reassignment, use DELETE.");
         }
-        change(new Move(new TopicPartition(name, number), replicas), asked.mayResize());
+        change(new Move(new TopicPartition(name, number), replicas), body.mayResize());
         return resource(
                 name,
                 cluster.partition(clusterId, name, number),
@@ -130,24 +130,24 @@ public final class ReassignmentsController {
     ResponseEntity<Listing<PartitionResult>> change(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestBody Requests.Reassignments asked) {
+            @RequestBody Requests.Reassignments body) {
         cluster.image(clusterId);
-        List<Move> moves = moves(asked);
+        List<Move> moves = moves(body);
         PlanRequest.of(request)
                 .confirm(() ->
                         plan(
                                 moves,
-                                cluster.answer(
+                                cluster.await(
                                         cluster.operations()
-                                                .reassign(moves, asked.mayResize(), true))));
+                                                .reassign(moves, body.mayResize(), true))));
         List<Outcome> outcomes =
-                cluster.answer(cluster.operations().reassign(moves, asked.mayResize()));
+                cluster.await(cluster.operations().reassign(moves, body.mayResize()));
         List<TopicPartition> done =
-                outcomes.stream().filter(o -> o.refused() == null).map(Outcome::partition).toList();
-        cluster.awaitShown(image ->
+                outcomes.stream().filter(o -> o.error() == null).map(Outcome::partition).toList();
+        cluster.awaitVisible(image ->
                 moves.stream()
                         .filter(move -> done.contains(move.partition()))
-                        .allMatch(move -> isShown(image, move)));
+                        .allMatch(move -> isApplied(image, move)));
         return PartitionResults.of(
                 outcomes,
                 "KafkaReassignmentResultList",
@@ -158,16 +158,16 @@ public final class ReassignmentsController {
     private void change(Move move, boolean mayResize) {
         PlanRequest.ofThread().confirm(() -> plan(List.of(move), reassign(move, mayResize, true)));
         reassign(move, mayResize, false);
-        cluster.awaitShown(image -> isShown(image, move));
+        cluster.awaitVisible(image -> isApplied(image, move));
     }
 
     private List<Outcome> reassign(Move move, boolean mayResize, boolean validateOnly) {
         List<Outcome> outcomes =
-                cluster.answer(
+                cluster.await(
                         cluster.operations().reassign(List.of(move), mayResize, validateOnly));
-        var refused = outcomes.getFirst().refused();
-        if (refused != null) {
-            throw new ProblemException(Cluster.problem(refused));
+        var rejected = outcomes.getFirst().error();
+        if (rejected != null) {
+            throw new ProblemException(Cluster.problem(rejected));
         }
         return outcomes;
     }
@@ -183,7 +183,7 @@ public final class ReassignmentsController {
                         Plan.target("before", now.targetReplicas(), "after", after.get(name)));
     }
 
-    private static boolean isShown(MetadataImage image, Move move) {
+    private static boolean isApplied(MetadataImage image, Move move) {
         PartitionImage now =
                 image.partition(move.partition().topic(), move.partition().partition());
         List<Integer> replicas = move.replicas();
@@ -193,8 +193,8 @@ public final class ReassignmentsController {
                         : now.targetReplicas().equals(replicas));
     }
 
-    private static List<Move> moves(Requests.Reassignments asked) {
-        List<Requests.Reassignment> data = asked.data();
+    private static List<Move> moves(Requests.Reassignments body) {
+        List<Requests.Reassignment> data = body.data();
         if (data == null) {
             throw Cluster.invalid("The field data is required. It lists the reassignments.");
         }
@@ -208,7 +208,7 @@ public final class ReassignmentsController {
         return moves;
     }
 
-    private static Stream<Reassignment> underWay(
+    private static Stream<Reassignment> inProgress(
             TopicImage topic, String clusterId, Addresses addresses) {
         return topic.partitions().stream()
                 .filter(PartitionImage::isReassigning)

@@ -2,7 +2,7 @@ package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.rest.v3.RebalanceDraft.Scope;
@@ -182,7 +182,7 @@ public final class RebalanceController {
             throw Cluster.invalid(
                     "Broker %d is the last live broker. Add another first.".formatted(id));
         }
-        ClusterSettings.removalObjection(image, id)
+        ClusterSettings.removalRejection(image, id)
                 .ifPresent(why -> {
                     throw Cluster.invalid(why);
                 });
@@ -215,7 +215,7 @@ public final class RebalanceController {
 
     /** A broker that shares its process with a gateway also shares it with a controller. */
     private void requireQuorumWithout(MetadataImage image, int broker) {
-        ClusterOperations.Quorum quorum = cluster.answer(cluster.operations().describeQuorum());
+        ClusterOperations.Quorum quorum = cluster.await(cluster.operations().describeQuorum());
         for (ClusterOperations.Voter voter : quorum.voters()) {
             Optional<Integer> owner = JoinedNode.brokerAt(image, voter.host(), voter.port());
             if (quorum.voters().size() == 1 && owner.isEmpty()) {
@@ -233,11 +233,11 @@ public final class RebalanceController {
     @GetMapping("/fault-tolerance")
     FaultTolerance faultTolerance(@PathVariable("cluster") String clusterId) {
         MetadataImage image = cluster.image(clusterId);
-        Answer<ClusterOperations.Quorum> quorum =
+        CallResult<ClusterOperations.Quorum> quorum =
                 cluster.operations()
                         .describeQuorum()
                         .completeOnTimeout(
-                                Answer.refused(ErrorCode.REQUEST_TIMED_OUT, "no response"),
+                                CallResult.failure(ErrorCode.REQUEST_TIMED_OUT, "no response"),
                                 QUORUM_WAIT_MS,
                                 TimeUnit.MILLISECONDS)
                         .join();

@@ -112,7 +112,7 @@ final class RebalanceResources {
      * @param peers all controllers including the new one, as {@code id@host:port}
      * @param brokers the live brokers, as {@code host:port}
      * @param files the files of {@code taffrail secure} by their path in the data directory, if the
-     * cluster has them
+     *     cluster has them
      */
     record Admission(
             String kind,

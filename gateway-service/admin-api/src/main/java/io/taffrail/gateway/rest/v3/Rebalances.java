@@ -1,9 +1,9 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.BrokerProbe.Storage;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterMetadata;
@@ -17,8 +17,8 @@ import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -52,10 +52,10 @@ record Rebalances(
     /** Keeps each command far below the limit of the metadata log. */
     private static final int BATCH_PARTITIONS = 1_000;
 
-    private static final int VISIBLE_MS = 10_000;
+    private static final int VISIBILITY_TIMEOUT_MS = 10_000;
 
     /** A topic was deleted, or a move completed, after the plan was made. */
-    private static final Set<ErrorCode> OVERTAKEN =
+    private static final Set<ErrorCode> OBSOLETE_MOVE_ERRORS =
             Set.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS);
 
     static boolean isInProgress(MetadataImage image) {
@@ -111,15 +111,19 @@ record Rebalances(
                     "A rebalance or reassignment is in progress. Wait for it, or run `taffrail cluster rebalance --cancel`.");
         }
         return new RebalanceDraft(
-                image, Cluster.given(Answer.all(storage(image))), request, leaving, scope);
+                image,
+                Cluster.valueOrThrow(CallResult.all(storage(image))),
+                request,
+                leaving,
+                scope);
     }
 
-    private Map<Integer, Answer<Storage>> storage(MetadataImage image) {
-        var requests = new TreeMap<Integer, CompletableFuture<Answer<Storage>>>();
+    private Map<Integer, CallResult<Storage>> storage(MetadataImage image) {
+        var requests = new TreeMap<Integer, CompletableFuture<CallResult<Storage>>>();
         image.nodes().stream()
                 .filter(node -> node.role() == NodeRole.BROKER && !node.fenced())
                 .forEach(node -> requests.put(node.id(), brokers.storage(node.id())));
-        var responses = new TreeMap<Integer, Answer<Storage>>();
+        var responses = new TreeMap<Integer, CallResult<Storage>>();
         requests.forEach((id, request) -> responses.put(id, request.join()));
         return responses;
     }
@@ -224,31 +228,31 @@ record Rebalances(
 
     /** All changes here are idempotent, so they are retried across a controller failover. */
     void alter(ConfigResource resource, List<ConfigChange> changes) {
-        Cluster.given(
+        Cluster.valueOrThrow(
                 StrayLogsController.retry(
                         () -> admin.alterConfigs(resource, changes), ErrorCode::isRetriable));
     }
 
     void await(Predicate<MetadataImage> isVisible) {
-        if (!metadata.await(isVisible, VISIBLE_MS).join()) {
+        if (!metadata.await(isVisible, VISIBILITY_TIMEOUT_MS).join()) {
             throw Cluster.rejected(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "The change did not reach this gateway within %d ms. Check `taffrail cluster rebalance --status`."
-                            .formatted(VISIBLE_MS));
+                            .formatted(VISIBILITY_TIMEOUT_MS));
         }
     }
 
     private void reassign(List<Move> moves) {
-        var rejections = new ArrayList<Rejected>();
+        var rejections = new ArrayList<Rejection>();
         for (int from = 0; from < moves.size(); from += BATCH_PARTITIONS) {
             List<Move> batch = moves.subList(from, Math.min(moves.size(), from + BATCH_PARTITIONS));
-            Cluster.given(
+            Cluster.valueOrThrow(
                             StrayLogsController.retry(
                                     () -> operations.reassign(batch, true), ErrorCode::isRetriable))
                     .stream()
-                    .map(Outcome::refused)
+                    .map(Outcome::error)
                     .filter(Objects::nonNull)
-                    .filter(each -> !OVERTAKEN.contains(each.reason()))
+                    .filter(each -> !OBSOLETE_MOVE_ERRORS.contains(each.reason()))
                     .forEach(rejections::add);
         }
         if (!rejections.isEmpty()) {

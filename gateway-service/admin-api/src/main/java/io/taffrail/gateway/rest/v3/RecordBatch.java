@@ -7,7 +7,7 @@ import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.rest.write.Outcomes;
 import io.taffrail.gateway.rest.write.RecordSource;
@@ -72,7 +72,7 @@ final class RecordBatch {
                         key,
                         () -> topic,
                         () -> RecordSource.of(sent.stream().map(RecordBatch::record).toList()),
-                        Acks.ALL,
+                        ProduceAcks.ALL,
                         true)) {
             outcomes.forEach((index, partition, offset, timestampMs, rejected) -> {
                 Entry entry = sent.get(index);
@@ -80,7 +80,7 @@ final class RecordBatch {
                     problems.put(entry.id(), Cluster.problem(rejected));
                 } else {
                     begin(successes, entry.id());
-                    reports.members(successes, entry.body(), partition, offset, timestampMs);
+                    reports.fields(successes, entry.body(), partition, offset, timestampMs);
                     successes.raw((byte) '}');
                 }
             });
@@ -94,7 +94,7 @@ final class RecordBatch {
                 failures.raw((byte) '}');
             }
         }
-        return answer(successes, failures);
+        return response(successes, failures);
     }
 
     private static NewRecord record(Entry entry) {
@@ -104,7 +104,7 @@ final class RecordBatch {
         return entry.body().record();
     }
 
-    private static byte[] answer(JsonBytes successes, JsonBytes failures) {
+    private static byte[] response(JsonBytes successes, JsonBytes failures) {
         var out = new JsonBytes(successes.size() + failures.size() + 64);
         out.ascii("{\"successes\":[").raw(successes.array(), 0, successes.size());
         out.ascii("],\"failures\":[").raw(failures.array(), 0, failures.size());
@@ -124,11 +124,11 @@ final class RecordBatch {
         Set<String> ids = new HashSet<>();
         while (array.next()) {
             if (!array.isObject()) {
-                throw refused("Entry " + entries.size() + " is not a JSON object.");
+                throw invalid("Entry " + entries.size() + " is not a JSON object.");
             }
             String id = id(body, array, entries.size());
             if (!ids.add(id)) {
-                throw refused(
+                throw invalid(
                         "The id "
                                 + id
                                 + " occurs more than once. Each entry requires a unique id.");
@@ -136,7 +136,7 @@ final class RecordBatch {
             entries.add(entry(id, body, array));
         }
         if (entries.isEmpty() || entries.size() > ENTRIES_MAX) {
-            throw refused(
+            throw invalid(
                     "The batch has "
                             + entries.size()
                             + " entries, but must have 1 to "
@@ -155,16 +155,16 @@ final class RecordBatch {
     }
 
     private static String id(byte[] body, JsonArray at, int index) {
-        var members = new JsonObject(body, at.start(), at.end());
-        while (members.next()) {
-            if (members.name().equals("id") && members.isString()) {
-                String id = members.text();
+        var fields = new JsonObject(body, at.start(), at.end());
+        while (fields.next()) {
+            if (fields.name().equals("id") && fields.isString()) {
+                String id = fields.text();
                 if (!id.isEmpty() && id.length() <= ID_CHARS_MAX) {
                     return id;
                 }
             }
         }
-        throw refused(
+        throw invalid(
                 "Entry "
                         + index
                         + " has no valid id. Use a string of 1 to "
@@ -174,10 +174,10 @@ final class RecordBatch {
 
     private static JsonArray array(byte[] body) {
         if (JsonObject.isObject(body, 0, body.length)) {
-            var members = new JsonObject(body, 0, body.length);
-            while (members.next()) {
-                if (members.name().equals("entries") && members.isArray()) {
-                    return members.array();
+            var fields = new JsonObject(body, 0, body.length);
+            while (fields.next()) {
+                if (fields.name().equals("entries") && fields.isArray()) {
+                    return fields.array();
                 }
             }
         }
@@ -186,10 +186,10 @@ final class RecordBatch {
             throw new ProblemException(
                     Problem.badRequest("The request body is not JSON at " + fault));
         }
-        throw refused("The request body must be a JSON object with an \"entries\" array.");
+        throw invalid("The request body must be a JSON object with an \"entries\" array.");
     }
 
-    private static ProblemException refused(String detail) {
+    private static ProblemException invalid(String detail) {
         return new ProblemException(
                 new Problem(422, 42208, "produce-batch", "Invalid batch", detail, false));
     }

@@ -10,7 +10,7 @@ import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.RequestSchemas.Chosen;
 import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
-import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.format.SchemaViolation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A record in a v3 produce request: {@code {"partition_id","headers":[{"name","value"}],
  * "key":{"type","data"},"value":{"type","data"},"timestamp"}}. A null field is the same as an
  * absent one.
+ *
  * @param key the key's format, or null without a key
  * @param value the value's format, or null without a value
  */
@@ -34,6 +35,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
 
     /**
      * A data format.
+     *
      * @param schema null for a format without a schema
      */
     record DataType(String name, @Nullable Chosen schema) {}
@@ -88,27 +90,27 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         int partition = NewRecord.ANY_PARTITION;
         long timestampMs = nowMs;
         boolean hasValue = false;
-        String stranger = null;
-        var members = new JsonObject(object, from, to);
-        while (members.next()) {
-            hasValue |= members.name().equals("value");
-            if (members.isNull()) {
+        String unknownField = null;
+        var fields = new JsonObject(object, from, to);
+        while (fields.next()) {
+            hasValue |= fields.name().equals("value");
+            if (fields.isNull()) {
                 continue;
             }
-            switch (members.name()) {
-                case "key" -> key = data(members, schemas);
-                case "value" -> value = data(members, schemas);
-                case "headers" -> headers = headers(members, object);
-                case "partition_id" -> partition = partition(members);
-                case "timestamp" -> timestampMs = timestamp(members);
+            switch (fields.name()) {
+                case "key" -> key = data(fields, schemas);
+                case "value" -> value = data(fields, schemas);
+                case "headers" -> headers = headers(fields, object);
+                case "partition_id" -> partition = partition(fields);
+                case "timestamp" -> timestampMs = timestamp(fields);
                 case "id" -> {} // The id belongs to a batch entry.
-                default -> stranger = stranger == null ? members.name() : stranger;
+                default -> unknownField = unknownField == null ? fields.name() : unknownField;
             }
         }
-        if (stranger != null && !hasValue) {
+        if (unknownField != null && !hasValue) {
             throw new Malformed(
                     "Unrecognized field: "
-                            + stranger
+                            + unknownField
                             + ", and the record has no value. Use"
                             + " {\"value\":{\"type\":\"JSON\",\"data\":..}}, or \"value\":null"
                             + " for a tombstone.");
@@ -127,9 +129,9 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                 value == null ? null : value.type());
     }
 
-    private static Data data(JsonObject member, RequestSchemas schemas) throws Malformed {
-        String name = member.name();
-        if (!member.isObject()) {
+    private static Data data(JsonObject field, RequestSchemas schemas) throws Malformed {
+        String name = field.name();
+        if (!field.isObject()) {
             throw new Malformed(
                     "The "
                             + name
@@ -137,18 +139,18 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         }
         String type = null;
         JsonObject data = null;
-        JsonObject members = member.object();
-        while (members.next()) {
-            if (members.name().equals("data")) {
-                data = members.member();
-            } else if (members.name().equals("type") && !members.isNull()) {
-                type = members.text().toUpperCase(Locale.ROOT);
+        JsonObject fields = field.object();
+        while (fields.next()) {
+            if (fields.name().equals("data")) {
+                data = fields.field();
+            } else if (fields.name().equals("type") && !fields.isNull()) {
+                type = fields.text().toUpperCase(Locale.ROOT);
             }
         }
         DataType found =
-                type == null || SchemaOfData.TYPES.containsKey(type)
-                        ? SchemaOfData.find(member, type, schemas)
-                        : SchemaOfData.without(member, type);
+                type == null || RecordSchemaResolver.TYPES.containsKey(type)
+                        ? RecordSchemaResolver.find(field, type, schemas)
+                        : RecordSchemaResolver.schemaless(field, type);
         if (data == null) {
             throw new Malformed(
                     "The "
@@ -167,7 +169,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         }
         try {
             return schema.encoder().ofJson(data.raw());
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             String detail = "The " + name + " " + e.getMessage();
             throw e.isTooLarge()
                     ? new Malformed(Problem.tooLarge(detail))
@@ -211,14 +213,14 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         }
     }
 
-    private static List<RecordHeader> headers(JsonObject member, byte[] bytes) throws Malformed {
-        if (!member.isArray()) {
+    private static List<RecordHeader> headers(JsonObject field, byte[] bytes) throws Malformed {
+        if (!field.isArray()) {
             throw new Malformed(
                     "The field headers must be an array such as"
                             + " [{\"name\":\"n\",\"value\":\"base64\"}].");
         }
         List<RecordHeader> headers = new PackedHeaders();
-        JsonArray each = member.array();
+        JsonArray each = field.array();
         while (each.next()) {
             headers.add(header(each, bytes));
         }
@@ -230,14 +232,14 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         byte[] value = null;
         boolean isKnown = at.isObject();
         if (isKnown) {
-            var members = new JsonObject(bytes, at.start(), at.end());
-            while (members.next()) {
-                if (members.name().equals("name") && members.isString()) {
-                    name = members.text();
-                } else if (members.name().equals("value")) {
-                    value = members.isNull() ? null : bytes("header", "BINARY", members.member());
+            var fields = new JsonObject(bytes, at.start(), at.end());
+            while (fields.next()) {
+                if (fields.name().equals("name") && fields.isString()) {
+                    name = fields.text();
+                } else if (fields.name().equals("value")) {
+                    value = fields.isNull() ? null : bytes("header", "BINARY", fields.field());
                 } else {
-                    isKnown &= members.isNull();
+                    isKnown &= fields.isNull();
                 }
             }
         }
@@ -250,21 +252,21 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         return new RecordHeader(name, value);
     }
 
-    private static int partition(JsonObject member) throws Malformed {
-        Long number = member.isString() ? null : member.integer();
+    private static int partition(JsonObject field) throws Malformed {
+        Long number = field.isString() ? null : field.integer();
         if (number == null || number < 0 || number > Integer.MAX_VALUE) {
             throw new Malformed(
-                    "Invalid partition_id " + member.text() + ". Use a non-negative integer.");
+                    "Invalid partition_id " + field.text() + ". Use a non-negative integer.");
         }
         return number.intValue();
     }
 
-    private static long timestamp(JsonObject member) throws Malformed {
-        Long timestampMs = Timestamps.parse(member.text());
+    private static long timestamp(JsonObject field) throws Malformed {
+        Long timestampMs = Timestamps.parse(field.text());
         if (timestampMs == null || timestampMs < 0) {
             throw new Malformed(
                     "Invalid timestamp "
-                            + member.text()
+                            + field.text()
                             + ". Use a time such as 2026-11-20T10:00:00Z.");
         }
         return timestampMs;

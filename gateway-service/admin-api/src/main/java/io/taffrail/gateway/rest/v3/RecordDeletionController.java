@@ -5,14 +5,14 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v3.OperationResources.DeletedRecords;
 import io.taffrail.gateway.rest.v3.OperationResources.PlanEffect;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.PurgePlan;
@@ -74,10 +74,10 @@ public final class RecordDeletionController {
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name,
-            @RequestBody Requests.RecordDeletion asked) {
+            @RequestBody Requests.RecordDeletion body) {
         PlanRequest planRequest = PlanRequest.of(request);
         requirePurgeable(cluster.topic(clusterId, name));
-        String before = asked.before();
+        String before = body.before();
         if (before == null) {
             throw Cluster.invalid(
                     "The field before is required. Specify the first record to keep, or latest to delete all records.");
@@ -87,7 +87,7 @@ public final class RecordDeletionController {
                         new GatewayView(cluster, reader),
                         name,
                         PurgePlan.parse(before, groups.nowMs()),
-                        asked.partitions());
+                        body.partitions());
         String planId = planRequest.verify(plan.plan());
         if (!planRequest.isDryRun()) {
             apply(plan);
@@ -116,15 +116,15 @@ public final class RecordDeletionController {
         if (topic.internal() || StateTopics.contains(name)) {
             throw Cluster.rejected(
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
-                    StateTopics.deletionObjection(name)
+                    StateTopics.deletionRejection(name)
                             .orElse(
                                     "Records of internal topic "
                                             + name
                                             + " cannot be deleted. Lower its retention.ms instead."));
         }
-        PurgePlan.objection(name, cluster.configs().topicList(name, TopicConfigs.CLEANUP_POLICY))
-                .ifPresent(objection -> {
-                    throw Cluster.rejected(ErrorCode.POLICY_VIOLATION, objection);
+        PurgePlan.rejection(name, cluster.configs().topicList(name, TopicConfigs.CLEANUP_POLICY))
+                .ifPresent(rejection -> {
+                    throw Cluster.rejected(ErrorCode.POLICY_VIOLATION, rejection);
                 });
     }
 
@@ -134,36 +134,37 @@ public final class RecordDeletionController {
                 .filter(range -> range.records() > 0)
                 .forEach(range ->
                         firstKept.put(
-                                GatewayView.linked(range.partition()), range.newStartOffset()));
-        Map<TopicPartition, Rejected> refused = new HashMap<>();
+                                GatewayView.toTopicPartition(range.partition()),
+                                range.newStartOffset()));
+        Map<TopicPartition, Rejection> rejected = new HashMap<>();
         cluster.deletions()
                 .deleteBefore(firstKept)
                 .join()
-                .forEach((partition, answer) -> {
-                    if (answer instanceof Answer.Refused<Long> refusal) {
-                        refused.put(partition, refusal.rejected());
+                .forEach((partition, response) -> {
+                    if (response instanceof CallResult.Failure<Long> rejection) {
+                        rejected.put(partition, rejection.rejected());
                     }
                 });
-        if (!refused.isEmpty()) {
-            Rejected first = refused.values().iterator().next();
+        if (!rejected.isEmpty()) {
+            Rejection first = rejected.values().iterator().next();
             String where =
-                    refused.keySet().stream()
+                    rejected.keySet().stream()
                             .map(TopicPartition::toString)
                             .sorted()
                             .collect(Collectors.joining(", "));
-            refuse(
-                    new Rejected(
+            reject(
+                    new Rejection(
                             first.reason(),
                             "Records were not deleted from %d of %d partitions (%s): %s"
                                     .formatted(
-                                            refused.size(),
+                                            rejected.size(),
                                             firstKept.size(),
                                             where,
                                             first.message())));
         }
     }
 
-    private static void refuse(Rejected rejected) {
+    private static void reject(Rejection rejected) {
         throw new ProblemException(Cluster.problem(rejected));
     }
 

@@ -5,14 +5,14 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonStream;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.rest.write.Outcomes;
 import io.taffrail.gateway.rest.write.RecordSource;
 import io.taffrail.gateway.rest.write.RequestKey;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.StreamWriter;
 import io.taffrail.gateway.rest.write.WritePipeline;
-import io.taffrail.gateway.transaction.Admission;
+import io.taffrail.gateway.transaction.AtomicWriteValidator;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.ByteArrayInputStream;
@@ -61,12 +61,12 @@ record RecordObjects(
                             return RecordSource.of(
                                     records.stream().map(RecordBody::record).toList());
                         },
-                        Acks.ALL,
+                        ProduceAcks.ALL,
                         true)) {
             outcomes.forEach((index, partition, offset, timestampMs, _) -> {
                 // A repeated request may no longer match its schemas.
                 RecordBody record = invalid == null ? records.get(index) : null;
-                reports.members(out.raw((byte) '{'), record, partition, offset, timestampMs);
+                reports.fields(out.raw((byte) '{'), record, partition, offset, timestampMs);
                 out.raw((byte) '}').ascii(RecordReports.END);
             });
         }
@@ -81,7 +81,7 @@ record RecordObjects(
                         new ByteArrayInputStream(body), pipeline.bodies().bytesMax(), _ -> {});
         try {
             byte[] object;
-            while (records.size() <= Admission.RECORDS_MAX
+            while (records.size() <= AtomicWriteValidator.RECORDS_MAX
                     && (object = next(objects, records.size())) != null) {
                 records.add(parse(object));
             }

@@ -18,7 +18,7 @@ final class RecordReports implements ReportFormat {
 
     private final byte[] address;
     private final IsoTime time = new IsoTime();
-    private final @Nullable RecordBody[] underWay = new @Nullable RecordBody[ReportWindow.PLACES];
+    private final @Nullable RecordBody[] inFlight = new @Nullable RecordBody[ReportWindow.SLOTS];
 
     /** Accessed only by the sending thread, which sets it before the record is assigned a slot. */
     private @Nullable RecordBody next;
@@ -41,19 +41,19 @@ final class RecordReports implements ReportFormat {
 
     @Override
     public void expected(int place, NewRecord record) {
-        underWay[place] = next;
+        inFlight[place] = next;
     }
 
     @Override
     public void delivered(JsonBytes out, int place, int partition, long offset, long timestampMs) {
         out.raw((byte) '{');
-        members(out, underWay[place], partition, offset, timestampMs);
+        fields(out, inFlight[place], partition, offset, timestampMs);
         out.raw((byte) '}').ascii(END);
-        underWay[place] = null;
+        inFlight[place] = null;
     }
 
     /** Writes the report's fields, without braces. */
-    void members(
+    void fields(
             JsonBytes out,
             @Nullable RecordBody record,
             int partition,
@@ -86,7 +86,7 @@ final class RecordReports implements ReportFormat {
     }
 
     @Override
-    public void refused(JsonBytes out, Problem problem) {
+    public void rejected(JsonBytes out, Problem problem) {
         out.raw((byte) '{');
         error(out, problem);
         out.raw((byte) '}').ascii(END);
@@ -114,7 +114,7 @@ final class RecordReports implements ReportFormat {
     @Override
     public void ended(JsonBytes out, long okCount, long failedCount, @Nullable Problem problem) {
         if (problem != null) {
-            refused(out, problem);
+            rejected(out, problem);
         }
     }
 }

@@ -6,13 +6,13 @@ import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.rest.write.RequestKey;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.HttpServletRequest;
@@ -62,11 +62,11 @@ public final class RecordsController {
         var records = new RecordObjects(pipeline, schemas(topic), reports, clock);
         RequestKey key = RequestKey.of(call);
         if (key == null) {
-            pipeline.stream(call, topic, Acks.ALL, reports, records);
+            pipeline.stream(call, topic, ProduceAcks.ALL, reports, records);
             return;
         }
         try (Body body = pipeline.bodies().readText(request)) {
-            key.take(body.bytes());
+            key.update(body.bytes());
             call.json(200, records.writeOnce(call, key, topic, body.bytes()));
         }
     }
@@ -87,7 +87,7 @@ public final class RecordsController {
         byte[] results;
         try (Body body = pipeline.bodies().readText(request)) {
             if (key != null) {
-                key.take(body.bytes());
+                key.update(body.bytes());
             }
             results =
                     new RecordBatch(body.bytes(), schemas(topic), clock.nowMs())
@@ -104,8 +104,8 @@ public final class RecordsController {
     private TopicImage topic(String clusterId, String name) {
         cluster.image(clusterId);
         return switch (pipeline.topics().findOrCreate(name, cluster.caller())) {
-            case Answer.Given<TopicImage>(TopicImage topic) -> topic;
-            case Answer.Refused<TopicImage>(Rejected why) ->
+            case CallResult.Success<TopicImage>(TopicImage topic) -> topic;
+            case CallResult.Failure<TopicImage>(Rejection why) ->
                     throw new ProblemException(Cluster.problem(why));
         };
     }
@@ -117,7 +117,7 @@ public final class RecordsController {
     private static void requireJson(HttpServletRequest request) {
         String type = request.getContentType();
         if (type != null && !type.toLowerCase(Locale.ROOT).contains("json")) {
-            throw new ProblemException(Problem.isNotJson(type));
+            throw new ProblemException(Problem.notJson(type));
         }
     }
 }

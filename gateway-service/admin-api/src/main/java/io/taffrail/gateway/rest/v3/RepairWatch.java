@@ -71,7 +71,7 @@ public final class RepairWatch implements AutoCloseable {
                 repair(due);
             }
         } catch (RuntimeException e) {
-            OwnProcess.endIfOutOfMemory(e);
+            OwnProcess.exitIfOutOfMemory(e);
             warn(String.valueOf(e.getMessage()));
         }
     }

@@ -56,7 +56,7 @@ final class Requests {
             @Nullable List<Alteration> data,
             @JsonProperty("validate_only") @Nullable Boolean validateOnly) {
 
-        boolean isOnlyChecked() {
+        boolean validatesOnly() {
             return Boolean.TRUE.equals(validateOnly);
         }
     }
@@ -73,9 +73,10 @@ final class Requests {
 
     /**
      * The new replicas of one partition.
+     *
      * @param replicas the brokers, the preferred leader first
      * @param allowReplicationFactorChange whether the number of replicas may change; true by
-     * default
+     *     default
      */
     record Replicas(
             @Nullable List<Integer> replicas,
@@ -119,10 +120,11 @@ final class Requests {
 
     /**
      * A group's new position.
+     *
      * @param to a {@link Position} expression; a number is an offset
      * @param topics selects all partitions of these topics
      * @param partitions selects additional partitions; without both fields, the reset covers all of
-     * the group's committed offsets, or the partitions that the expression names
+     *     the group's committed offsets, or the partitions that the expression names
      */
     record OffsetReset(
             @Nullable String to,
@@ -131,9 +133,10 @@ final class Requests {
 
     /**
      * The records of a topic to delete.
+     *
      * @param before the first record to keep, in the syntax of {@link PurgePlan}
      * @param partitions restricts the deletion to these; if absent, all partitions that the
-     * expression covers
+     *     expression covers
      */
     record RecordDeletion(@Nullable String before, @Nullable List<Integer> partitions) {}
 
@@ -152,6 +155,7 @@ final class Requests {
 
     /**
      * A new API key.
+     *
      * @param userName the user that it authenticates as; defaults to the caller
      * @param expiresAt in ISO 8601; null for a key that never expires
      */

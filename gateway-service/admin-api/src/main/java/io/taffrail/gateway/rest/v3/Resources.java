@@ -26,8 +26,9 @@ final class Resources {
 
     /**
      * The cluster, with links to its resources.
+     *
      * @param authorizedOperations the operations that the caller may perform on it; empty unless
-     * requested, and not in Confluent's API
+     *     requested, and not in Confluent's API
      */
     record Cluster(
             String kind,
@@ -56,8 +57,9 @@ final class Resources {
 
     /**
      * A topic.
+     *
      * @param authorizedOperations the operations that the caller may perform on it; empty unless
-     * requested
+     *     requested
      */
     record Topic(
             String kind,
@@ -74,6 +76,7 @@ final class Resources {
 
     /**
      * A partition. Its leader is null while none is elected.
+     *
      * @param compaction present only for a compacted topic whose leader reports it
      */
     record Partition(
@@ -89,9 +92,10 @@ final class Resources {
 
     /**
      * The compaction progress of the leader's log, excluding the active segment.
+     *
      * @param dirtyRatio the uncompacted fraction, from 0 to 1
      * @param compactedMs the time of the last compaction, in epoch milliseconds; null if there was
-     * none
+     *     none
      * @param savedBytes the bytes that compaction has removed from this log
      * @param failure why the log currently cannot be compacted
      */
@@ -148,6 +152,7 @@ final class Resources {
      * The effective value of a setting on one broker, omitted if it is sensitive. The last three
      * fields are not in Confluent's API, and are null for a setting that only another release
      * knows.
+     *
      * @param type as in {@code ConfigType}
      * @param documentation a one-sentence description
      * @param hasEffect whether Taffrail uses the setting

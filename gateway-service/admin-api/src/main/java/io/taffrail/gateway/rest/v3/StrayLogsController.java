@@ -2,7 +2,7 @@ package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
@@ -63,7 +63,7 @@ public final class StrayLogsController {
 
     @GetMapping("/stray-logs")
     StrayLogList list(HttpServletRequest request, @PathVariable("cluster") String clusterId) {
-        var responses = new TreeMap<Integer, CompletableFuture<Answer<StrayLogsResponse>>>();
+        var responses = new TreeMap<Integer, CompletableFuture<CallResult<StrayLogsResponse>>>();
         var unavailable = new ArrayList<Integer>();
         for (NodeImage node : cluster.image(clusterId).nodes()) {
             if (node.role() == NodeRole.BROKER && node.fenced()) {
@@ -75,7 +75,7 @@ public final class StrayLogsController {
         }
         var logs = new ArrayList<StrayLog>();
         responses.forEach((id, response) -> {
-            if (response.join() instanceof Answer.Given<StrayLogsResponse> given) {
+            if (response.join() instanceof CallResult.Success<StrayLogsResponse> given) {
                 given.value().strays().forEach(stray -> logs.add(StrayLog.of(id, stray)));
             } else {
                 unavailable.add(id);
@@ -98,7 +98,7 @@ public final class StrayLogsController {
         StrayLog log = find(clusterId, selection);
         String planId = planRequest.verify(Plan.of("remove_stray_log", "log", log));
         if (!dryRun) {
-            cluster.answer(
+            cluster.await(
                     cluster.brokers().strays(log.brokerId(), StrayLogsRequest.remove(log.path())));
         }
         return new StrayRemoval("KafkaStrayLogRemoval", dryRun, log, planId);
@@ -138,7 +138,7 @@ public final class StrayLogsController {
                     .forEach((partition, log) -> {
                         var adoption = StrayLogsRequest.adopt(log.path(), topic.id(), partition);
                         // The broker may learn of a new topic later than this gateway.
-                        Cluster.given(
+                        Cluster.valueOrThrow(
                                 retry(
                                         () -> cluster.brokers().strays(log.brokerId(), adoption),
                                         reason -> reason == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
@@ -171,7 +171,7 @@ public final class StrayLogsController {
         cluster.broker(clusterId, broker);
         var stray =
                 cluster
-                        .answer(cluster.brokers().strays(broker, StrayLogsRequest.list()))
+                        .await(cluster.brokers().strays(broker, StrayLogsRequest.list()))
                         .strays()
                         .stream()
                         .filter(each -> each.path().equals(path))
@@ -225,7 +225,7 @@ public final class StrayLogsController {
                         (short) -1,
                         plan.assignments(strays),
                         Map.of(TopicConfigs.RETENTION_MS, "-1"));
-        cluster.carryOut(
+        cluster.execute(
                 cluster.admin().createTopic(topic, dryRun),
                 now -> dryRun || now.topic(topic.name()) != null);
         return topic.assignments().size();
@@ -243,7 +243,7 @@ public final class StrayLogsController {
             reader.offsets(online, PartitionReader.LATEST)
                     .join()
                     .forEach((partition, end) -> {
-                        if (end instanceof Answer.Given<Long> given && given.value() > 0) {
+                        if (end instanceof CallResult.Success<Long> given && given.value() > 0) {
                             filled.add(partition.partition());
                         }
                     });
@@ -253,23 +253,24 @@ public final class StrayLogsController {
 
     /** An adopted log rejects reads until the controller has elected its replica. */
     private long awaitEnd(TopicPartition partition) {
-        Answer<Long> end = retry(() -> reader.offset(partition, PartitionReader.LATEST), _ -> true);
-        return Cluster.given(
-                end instanceof Answer.Given<Long>
+        CallResult<Long> end =
+                retry(() -> reader.offset(partition, PartitionReader.LATEST), _ -> true);
+        return Cluster.valueOrThrow(
+                end instanceof CallResult.Success<Long>
                         ? end
-                        : Answer.<Long>refused(
+                        : CallResult.<Long>failure(
                                 ErrorCode.REQUEST_TIMED_OUT,
                                 "The log was adopted, but %s is not readable after %d ms. See `taffrail cluster health`."
                                         .formatted(partition, RETRIES_MAX * RETRY_MS)));
     }
 
-    static <T> Answer<T> retry(
-            Supplier<CompletableFuture<Answer<T>>> request, Predicate<ErrorCode> isRetriable) {
+    static <T> CallResult<T> retry(
+            Supplier<CompletableFuture<CallResult<T>>> request, Predicate<ErrorCode> isRetriable) {
         for (int retries = 0; ; retries++) {
-            Answer<T> response = request.get().join();
+            CallResult<T> response = request.get().join();
             if (retries == RETRIES_MAX
-                    || !(response instanceof Answer.Refused<T> refused)
-                    || !isRetriable.test(refused.rejected().reason())) {
+                    || !(response instanceof CallResult.Failure<T> rejected)
+                    || !isRetriable.test(rejected.rejected().reason())) {
                 return response;
             }
             new CompletableFuture<Boolean>()

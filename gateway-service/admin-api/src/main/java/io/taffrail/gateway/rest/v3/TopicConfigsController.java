@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "topic settings (v3)")
 public final class TopicConfigsController {
 
-    private static final String KIND_OF_LIST = "KafkaTopicConfigList";
+    private static final String LIST_KIND = "KafkaTopicConfigList";
 
     private final Cluster cluster;
 
@@ -44,7 +44,7 @@ public final class TopicConfigsController {
         cluster.topic(clusterId, topic);
         var addresses = Addresses.of(request, clusterId);
         return new Listing<>(
-                KIND_OF_LIST,
+                LIST_KIND,
                 addresses.list("topics", topic, "configs"),
                 all(topic, clusterId, addresses).toList());
     }
@@ -54,7 +54,7 @@ public final class TopicConfigsController {
             HttpServletRequest request, @PathVariable("cluster") String clusterId) {
         var addresses = Addresses.of(request, clusterId);
         return new Listing<>(
-                KIND_OF_LIST,
+                LIST_KIND,
                 addresses.list("topics", "-", "configs"),
                 cluster.topicsWithSettings(clusterId).stream()
                         .flatMap(topic -> all(topic.name(), clusterId, addresses))
@@ -102,14 +102,14 @@ public final class TopicConfigsController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String topic,
             @RequestBody Requests.Alterations alterations) {
-        return alter(clusterId, topic, ConfigChanges.of(alterations), alterations.isOnlyChecked());
+        return alter(clusterId, topic, ConfigChanges.of(alterations), alterations.validatesOnly());
     }
 
     private ResponseEntity<Void> alter(
-            String clusterId, String topic, List<ConfigChange> changes, boolean isOnlyChecked) {
+            String clusterId, String topic, List<ConfigChange> changes, boolean validateOnly) {
         cluster.topic(clusterId, topic);
-        ConfigChanges.requireKnown(changes, TopicConfigs.all(), TopicConfigs::refusal);
-        cluster.alter(ConfigResource.topic(topic), changes, isOnlyChecked);
+        ConfigChanges.requireKnown(changes, TopicConfigs.all(), TopicConfigs::rejection);
+        cluster.alter(ConfigResource.topic(topic), changes, validateOnly);
         return ResponseEntity.noContent().build();
     }
 

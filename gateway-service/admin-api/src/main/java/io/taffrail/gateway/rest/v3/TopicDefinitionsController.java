@@ -45,7 +45,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "topic definitions (v3)")
 public final class TopicDefinitionsController {
 
-    private static final int OBJECTIONS_NAMED_MAX = 10;
+    private static final int LISTED_MAX = 10;
     private static final String EXAMPLE =
             """
             {"topics":[{"name":"orders","partitions":6,"replicas":3,"settings":{"retention.ms":"86400000"}}]}\
@@ -71,7 +71,7 @@ public final class TopicDefinitionsController {
     void exportAll(HttpServletResponse response, @PathVariable("cluster") String clusterId)
             throws IOException {
         MetadataImage image = cluster.image(clusterId);
-        answer(
+        respond(
                 response,
                 DefinitionText.ofAll(
                         cluster.topicsWithSettings(clusterId).stream()
@@ -89,10 +89,10 @@ public final class TopicDefinitionsController {
             @PathVariable("topic") String name)
             throws IOException {
         TopicImage topic = cluster.topic(clusterId, name);
-        answer(response, DefinitionText.of(TopicDefinition.of(topic, cluster.image())));
+        respond(response, DefinitionText.of(TopicDefinition.of(topic, cluster.image())));
     }
 
-    private static void answer(HttpServletResponse response, byte[] text) throws IOException {
+    private static void respond(HttpServletResponse response, byte[] text) throws IOException {
         response.setContentType("application/json");
         response.setContentLength(text.length);
         response.getOutputStream().write(text);
@@ -141,14 +141,14 @@ public final class TopicDefinitionsController {
             throws IOException, InterruptedException {
         try (Body body = bodies.readControl(request)) {
             List<TopicDefinition> topics = read(body);
-            boolean isOfPath = topics.size() == 1 && topics.getFirst().name().equals(name);
-            if (!isOfPath) {
+            boolean matchesPath = topics.size() == 1 && topics.getFirst().name().equals(name);
+            if (!matchesPath) {
                 throw Cluster.invalid(
                         "The path names topic "
                                 + name
                                 + ", but the file defines "
                                 + topics.stream()
-                                        .limit(OBJECTIONS_NAMED_MAX)
+                                        .limit(LISTED_MAX)
                                         .map(TopicDefinition::name)
                                         .collect(Collectors.joining(", "))
                                 + ". Use the same topic in both, or remove the topic from the path.");
@@ -172,13 +172,13 @@ public final class TopicDefinitionsController {
         topics.forEach(topic -> cluster.requireSettings(topic.name()));
         MetadataImage image = cluster.image(clusterId);
         ImportPlan plan = ImportPlan.of(topics, image, cluster.configs());
-        if (!plan.objections().isEmpty()) {
-            throw Cluster.invalid(inShort(plan.objections()));
+        if (!plan.errors().isEmpty()) {
+            throw Cluster.invalid(inShort(plan.errors()));
         }
         String planId = planRequest.verify(targets(plan, image));
         imports.check(plan.changes());
         if (!dryRun) {
-            imports.carryOut(plan.changes());
+            imports.apply(plan.changes());
         }
         int created = (int) plan.changes().stream().filter(TopicChange::isNew).count();
         return new TopicImport(
@@ -221,10 +221,9 @@ public final class TopicDefinitionsController {
                         .toList());
     }
 
-    private static String inShort(List<String> objections) {
-        String named =
-                objections.stream().limit(OBJECTIONS_NAMED_MAX).collect(Collectors.joining("\n"));
-        int more = objections.size() - OBJECTIONS_NAMED_MAX;
+    private static String inShort(List<String> rejections) {
+        String named = rejections.stream().limit(LISTED_MAX).collect(Collectors.joining("\n"));
+        int more = rejections.size() - LISTED_MAX;
         return more > 0 ? named + "\nand " + more + " more" : named;
     }
 }

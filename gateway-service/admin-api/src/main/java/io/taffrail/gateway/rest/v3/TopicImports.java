@@ -5,12 +5,12 @@ import io.taffrail.gateway.definition.TopicChange;
 import io.taffrail.gateway.definition.TopicChange.Difference;
 import io.taffrail.gateway.definition.TopicDefinition;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -27,10 +27,10 @@ import java.util.concurrent.CompletableFuture;
 public final class TopicImports {
 
     /** The number of topics that are changed concurrently. */
-    private static final int AT_ONCE = 64;
+    private static final int BATCH_TOPICS = 64;
 
     private static final int DEFAULT = -1;
-    private static final String GO_ON =
+    private static final String RESUME_HINT =
             " (Earlier changes remain in effect. Import the same file again to continue.)";
 
     private final Cluster cluster;
@@ -41,41 +41,41 @@ public final class TopicImports {
 
     /** Rejects the plan if the controller would reject any part of it. */
     void check(List<TopicChange> changes) {
-        inPortions(changes, true);
+        inBatches(changes, true);
     }
 
-    void carryOut(List<TopicChange> changes) {
-        inPortions(changes, false);
+    void apply(List<TopicChange> changes) {
+        inBatches(changes, false);
     }
 
-    private void inPortions(List<TopicChange> changes, boolean isOnlyChecked) {
+    private void inBatches(List<TopicChange> changes, boolean validateOnly) {
         ClusterAdmin admin = cluster.admin();
-        for (int from = 0; from < changes.size(); from += AT_ONCE) {
-            List<TopicChange> portion =
-                    changes.subList(from, Math.min(from + AT_ONCE, changes.size()));
-            List<CompletableFuture<Answer<Done>>> answers =
-                    portion.stream().map(change -> ask(admin, change, isOnlyChecked)).toList();
-            for (int i = 0; i < portion.size(); i++) {
-                if (answers.get(i).join() instanceof Answer.Refused<Done> refused) {
-                    throw refusal(
-                            portion.get(i).wanted(),
-                            refused.rejected(),
-                            isOnlyChecked ? "" : GO_ON);
+        for (int from = 0; from < changes.size(); from += BATCH_TOPICS) {
+            List<TopicChange> batch =
+                    changes.subList(from, Math.min(from + BATCH_TOPICS, changes.size()));
+            List<CompletableFuture<CallResult<Done>>> responses =
+                    batch.stream().map(change -> submit(admin, change, validateOnly)).toList();
+            for (int i = 0; i < batch.size(); i++) {
+                if (responses.get(i).join() instanceof CallResult.Failure<Done> rejected) {
+                    throw rejection(
+                            batch.get(i).wanted(),
+                            rejected.rejected(),
+                            validateOnly ? "" : RESUME_HINT);
                 }
             }
-            if (!isOnlyChecked) {
-                cluster.awaitShown(
-                        image -> portion.stream().allMatch(change -> isShown(change, image)));
+            if (!validateOnly) {
+                cluster.awaitVisible(
+                        image -> batch.stream().allMatch(change -> isApplied(change, image)));
             }
         }
     }
 
-    private static ProblemException refusal(
-            TopicDefinition topic, Rejected rejected, String remedy) {
+    private static ProblemException rejection(
+            TopicDefinition topic, Rejection rejected, String remedy) {
         int line = topic.lines().first();
         return new ProblemException(
                 Cluster.problem(
-                        new Rejected(
+                        new Rejection(
                                 rejected.reason(),
                                 "%stopic %s: %s%s"
                                         .formatted(
@@ -86,28 +86,28 @@ public final class TopicImports {
     }
 
     /** Adds partitions first, so that the settings stay unchanged if that is rejected. */
-    private static CompletableFuture<Answer<Done>> ask(
-            ClusterAdmin admin, TopicChange change, boolean isOnlyChecked) {
+    private static CompletableFuture<CallResult<Done>> submit(
+            ClusterAdmin admin, TopicChange change, boolean validateOnly) {
         TopicDefinition topic = change.wanted();
         if (change.isNew()) {
-            return admin.createTopic(newTopic(topic), isOnlyChecked);
+            return admin.createTopic(newTopic(topic), validateOnly);
         }
-        CompletableFuture<Answer<Done>> answer =
-                CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        CompletableFuture<CallResult<Done>> response =
+                CompletableFuture.completedFuture(CallResult.of(Done.DONE));
         Integer partitions = topic.partitions();
         if (partitions != null && isGrown(change)) {
-            answer = admin.createPartitions(topic.name(), partitions, isOnlyChecked);
+            response = admin.createPartitions(topic.name(), partitions, validateOnly);
         }
         List<ConfigChange> settings = settings(change);
         return settings.isEmpty()
-                ? answer
-                : answer.thenCompose(soFar ->
-                        soFar instanceof Answer.Refused<Done>
+                ? response
+                : response.thenCompose(soFar ->
+                        soFar instanceof CallResult.Failure<Done>
                                 ? CompletableFuture.completedFuture(soFar)
                                 : admin.alterConfigs(
                                         ConfigResource.topic(topic.name()),
                                         settings,
-                                        isOnlyChecked));
+                                        validateOnly));
     }
 
     private static NewTopic newTopic(TopicDefinition topic) {
@@ -137,12 +137,12 @@ public final class TopicImports {
         return settings;
     }
 
-    private static boolean isShown(TopicChange change, MetadataImage image) {
+    private static boolean isApplied(TopicChange change, MetadataImage image) {
         TopicImage topic = image.topic(change.wanted().name());
         Integer partitions = change.wanted().partitions();
         return topic != null
                 && (partitions == null || topic.partitions().size() >= partitions)
-                && ConfigChanges.areShown(
+                && ConfigChanges.areApplied(
                         image.configs(ConfigResource.topic(topic.name())), settings(change));
     }
 }

@@ -1,16 +1,16 @@
 package io.taffrail.gateway.rest.v3;
 
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.link.GroupDirectory;
-import io.taffrail.gateway.link.GroupDirectory.Standing;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Webhook;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records and consumers of a topic, for the plans that delete records.
+ *
  * @param queues a rejection if the cluster has no queues
  */
-public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queues, Clock clock) {
+public record TopicUse(
+        PartitionReader reader, CallResult<WorkQueue.Directory> queues, Clock clock) {
 
     /** The names that the caller may describe, in order. A list is null if it is unknown. */
     record Readers(
@@ -67,21 +69,21 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
                 access.isUnlimited());
     }
 
-    private static @Nullable List<String> groups(GroupDirectory directory, String topic) {
+    private static @Nullable List<String> groups(GroupAdmin directory, String topic) {
         if (!(directory.list().join()
-                instanceof Answer.Given<List<GroupDirectory.Listed>>(var all))) {
+                instanceof CallResult.Success<List<GroupAdmin.Listed>>(var all))) {
             return null;
         }
         List<String> names = new ArrayList<>();
-        List<String> listed = all.stream().map(GroupDirectory.Listed::group).toList();
-        for (Answer<Standing> response : directory.standings(listed).join().values()) {
+        List<String> listed = all.stream().map(GroupAdmin.Listed::group).toList();
+        for (CallResult<GroupStatus> response : directory.statuses(listed).join().values()) {
             switch (response) {
-                case Answer.Given<Standing>(Standing group) -> {
+                case CallResult.Success<GroupStatus>(GroupStatus group) -> {
                     if (reads(group, topic)) {
                         names.add(group.description().group());
                     }
                 }
-                case Answer.Refused<Standing>(Rejected why) -> {
+                case CallResult.Failure<GroupStatus>(Rejection why) -> {
                     if (why.reason() != ErrorCode.GROUP_ID_NOT_FOUND
                             && why.reason() != ErrorCode.GROUP_AUTHORIZATION_FAILED) {
                         return null;
@@ -92,7 +94,7 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
         return names.stream().sorted().toList();
     }
 
-    private static boolean reads(Standing group, String topic) {
+    private static boolean reads(GroupStatus group, String topic) {
         return Stream.concat(
                         group.committed().keySet().stream(),
                         group.description().members().stream()
@@ -101,11 +103,11 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
     }
 
     private @Nullable List<String> shareGroups(Access access, String topic) {
-        if (!(queues instanceof Answer.Given<WorkQueue.Directory>(var directory))) {
+        if (!(queues instanceof CallResult.Success<WorkQueue.Directory>(var directory))) {
             return List.of();
         }
         return directory.list(access).join()
-                        instanceof Answer.Given<List<WorkQueue.Listed>>(var all)
+                        instanceof CallResult.Success<List<WorkQueue.Listed>>(var all)
                 ? all.stream()
                         .filter(queue -> queue.topic().equals(topic))
                         .map(WorkQueue.Listed::group)
@@ -141,13 +143,14 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
             }
         }
         PartitionReader all = reader.of(Isolation.UNCOMMITTED);
-        Map<TopicPartition, Answer<Long>> starts =
+        Map<TopicPartition, CallResult<Long>> starts =
                 all.offsets(online, PartitionReader.EARLIEST).join();
-        Map<TopicPartition, Answer<Long>> ends = all.offsets(online, timestampMs).join();
+        Map<TopicPartition, CallResult<Long>> ends = all.offsets(online, timestampMs).join();
         for (TopicPartition partition : online) {
             counts.add(
-                    starts.get(partition) instanceof Answer.Given<Long>(Long start)
-                                    && ends.get(partition) instanceof Answer.Given<Long>(Long end)
+                    starts.get(partition) instanceof CallResult.Success<Long>(Long start)
+                                    && ends.get(partition)
+                                            instanceof CallResult.Success<Long>(Long end)
                             ? Long.valueOf(Math.max(0, end - start))
                             : null);
         }

@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RestController;
 public final class TopicsController {
 
     /** The query parameter that requests the caller's authorized operations for each resource. */
-    static final String RIGHTS = "include_authorized_operations";
+    static final String AUTHORIZED_OPERATIONS = "include_authorized_operations";
 
     private static final int DEFAULT = -1;
 
@@ -50,13 +50,15 @@ public final class TopicsController {
     Listing<Topic> list(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestParam(name = RIGHTS, defaultValue = "false") boolean hasRights) {
+            @RequestParam(name = AUTHORIZED_OPERATIONS, defaultValue = "false")
+                    boolean includeAuthorizedOperations) {
         var addresses = Addresses.of(request, clusterId);
         return new Listing<>(
                 "KafkaTopicList",
                 addresses.list("topics"),
                 cluster.topics(clusterId).stream()
-                        .map(topic -> resource(topic, clusterId, addresses, hasRights))
+                        .map(topic ->
+                                resource(topic, clusterId, addresses, includeAuthorizedOperations))
                         .toList());
     }
 
@@ -65,12 +67,13 @@ public final class TopicsController {
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name,
-            @RequestParam(name = RIGHTS, defaultValue = "false") boolean hasRights) {
+            @RequestParam(name = AUTHORIZED_OPERATIONS, defaultValue = "false")
+                    boolean includeAuthorizedOperations) {
         return resource(
                 cluster.topic(clusterId, name),
                 clusterId,
                 Addresses.of(request, clusterId),
-                hasRights);
+                includeAuthorizedOperations);
     }
 
     /**
@@ -81,15 +84,15 @@ public final class TopicsController {
     ResponseEntity<Topic> create(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestBody Requests.NewTopic asked) {
+            @RequestBody Requests.NewTopic body) {
         cluster.image(clusterId);
-        ClusterAdmin.NewTopic topic = newTopic(asked);
+        ClusterAdmin.NewTopic topic = newTopic(body);
         var addresses = Addresses.of(request, clusterId);
-        if (Boolean.TRUE.equals(asked.validateOnly())) {
-            cluster.carryOut(cluster.admin().createTopic(topic, true));
+        if (Boolean.TRUE.equals(body.validateOnly())) {
+            cluster.execute(cluster.admin().createTopic(topic, true));
             return ResponseEntity.ok(planned(topic, clusterId, addresses));
         }
-        cluster.carryOut(
+        cluster.execute(
                 cluster.admin().createTopic(topic, false),
                 image -> image.topic(topic.name()) != null);
         return ResponseEntity.created(URI.create(addresses.topic(topic.name()).self()))
@@ -107,8 +110,8 @@ public final class TopicsController {
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name,
-            @RequestBody Requests.TopicChange asked) {
-        Integer count = asked.partitionsCount();
+            @RequestBody Requests.TopicChange body) {
+        Integer count = body.partitionsCount();
         if (count == null) {
             throw Cluster.invalid(
                     "The field partitions_count is required. It is the only property that this"
@@ -132,12 +135,12 @@ public final class TopicsController {
                                         .withEffects(() -> List.of(growth(before, count))),
                         () -> {
                             if (isChanged) {
-                                cluster.carryOut(
+                                cluster.execute(
                                         cluster.admin().createPartitions(name, count, true));
                             }
                         });
         if (isChanged) {
-            cluster.carryOut(
+            cluster.execute(
                     cluster.admin().createPartitions(name, count),
                     image -> image.partition(before.id(), count - 1) != null);
         }
@@ -151,8 +154,8 @@ public final class TopicsController {
         PlanRequest.ofThread()
                 .confirm(
                         () -> deletion(topic),
-                        () -> cluster.carryOut(cluster.admin().deleteTopic(topic, true)));
-        cluster.carryOut(
+                        () -> cluster.execute(cluster.admin().deleteTopic(topic, true)));
+        cluster.execute(
                 cluster.admin().deleteTopic(topic, false),
                 image -> image.topic(topic.id()) == null);
         return ResponseEntity.noContent().build();
@@ -193,14 +196,14 @@ public final class TopicsController {
                                 .toList());
     }
 
-    private static ClusterAdmin.NewTopic newTopic(Requests.NewTopic asked) {
-        String name = asked.topicName();
+    private static ClusterAdmin.NewTopic newTopic(Requests.NewTopic body) {
+        String name = body.topicName();
         if (name == null) {
             throw Cluster.invalid("The field topic_name is required.");
         }
-        Map<Integer, List<Integer>> assignments = asked.replicasAssignments();
+        Map<Integer, List<Integer>> assignments = body.replicasAssignments();
         Map<String, String> configs = new LinkedHashMap<>();
-        for (var config : orEmpty(asked.configs())) {
+        for (var config : orEmpty(body.configs())) {
             if (config.name() == null) {
                 throw Cluster.invalid(
                         "Each entry in configs of topic " + name + " requires a name.");
@@ -209,7 +212,7 @@ public final class TopicsController {
                 configs.put(config.name(), config.value());
             }
         }
-        int replication = orDefault(asked.replicationFactor());
+        int replication = orDefault(body.replicationFactor());
         if (replication != (short) replication) {
             throw Cluster.invalid(
                     "replication_factor "
@@ -220,7 +223,7 @@ public final class TopicsController {
         }
         return new ClusterAdmin.NewTopic(
                 name,
-                orDefault(asked.partitionsCount()),
+                orDefault(body.partitionsCount()),
                 (short) replication,
                 assignments == null ? Map.of() : assignments,
                 configs);
@@ -248,13 +251,19 @@ public final class TopicsController {
     }
 
     /**
-     * @param hasRights whether to include the caller's authorized operations on the topic
+     * @param includeAuthorizedOperations whether to include the caller's authorized operations on
+     *     the topic
      */
     private Topic resource(
-            TopicImage topic, String clusterId, Addresses addresses, boolean hasRights) {
+            TopicImage topic,
+            String clusterId,
+            Addresses addresses,
+            boolean includeAuthorizedOperations) {
         List<PartitionImage> partitions = topic.partitions();
-        int rights =
-                hasRights ? AuthorizedOperations.ofTopic(cluster.caller().now(), topic.name()) : 0;
+        int operations =
+                includeAuthorizedOperations
+                        ? AuthorizedOperations.ofTopic(cluster.caller().now(), topic.name())
+                        : 0;
         return resource(
                 topic.name(),
                 topic.internal(),
@@ -262,7 +271,7 @@ public final class TopicsController {
                 partitions.size(),
                 clusterId,
                 addresses,
-                AuthorizedOperations.of(rights));
+                AuthorizedOperations.of(operations));
     }
 
     private static Topic resource(

@@ -13,11 +13,12 @@ final class TransactionResources {
     /**
      * The latest transaction of a transactional id. Fields that apply only to an open transaction
      * are otherwise null.
+     *
      * @param state such as ONGOING or COMPLETE_COMMIT
      * @param startedAt in ISO 8601
      * @param timeoutMs the time after which the coordinator aborts it
      * @param partitionsCount the partitions that it has written to; while it completes, those that
-     * remain
+     *     remain
      * @param partitions null in a list
      */
     record Transaction(
@@ -36,10 +37,11 @@ final class TransactionResources {
 
     /**
      * A partition of a transaction.
+     *
      * @param startOffset the offset of the transaction's first record, or null if the leader does
-     * not know it
+     *     not know it
      * @param recordsHeldBack the offsets that {@code read_committed} consumers cannot read yet,
-     * because of this or another transaction; null if the leader does not respond
+     *     because of this or another transaction; null if the leader does not respond
      */
     record PartOfTransaction(
             @JsonProperty("topic_name") String topicName,
@@ -49,6 +51,7 @@ final class TransactionResources {
 
     /**
      * An open transaction in a partition, as reported by its leader.
+     *
      * @param transactionalId null if no coordinator tracks it, or the caller may not describe it
      * @param isHanging whether no coordinator tracks it, so that it will never complete
      * @param lastRecordAt the time of its last record, in ISO 8601

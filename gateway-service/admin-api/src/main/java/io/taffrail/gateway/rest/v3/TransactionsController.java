@@ -8,21 +8,21 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.link.TransactionDirectory.Description;
+import io.taffrail.gateway.link.TransactionDirectory.Filter;
 import io.taffrail.gateway.link.TransactionDirectory.Listed;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
-import io.taffrail.gateway.link.TransactionDirectory.Wanted;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.gateway.rest.v3.TransactionResources.PartOfTransaction;
 import io.taffrail.gateway.rest.v3.TransactionResources.Transaction;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.plan.Plan;
@@ -91,10 +91,10 @@ public final class TransactionsController {
                     @RequestParam(name = "id", defaultValue = "")
                     String idPattern) {
         cluster.image(clusterId);
-        var wanted = new Wanted(states(state), List.of(), ageMs(olderThan), idPattern);
+        var wanted = new Filter(states(state), List.of(), ageMs(olderThan), idPattern);
         TransactionDirectory directory = cluster.transactionDirectory();
-        List<Listed> found = cluster.answer(directory.list(wanted));
-        Map<String, Answer<Description>> open =
+        List<Listed> found = cluster.await(directory.list(wanted));
+        Map<String, CallResult<Description>> open =
                 directory
                         .describe(
                                 found.stream()
@@ -111,7 +111,9 @@ public final class TransactionsController {
                 found.stream()
                         .sorted(Comparator.comparing(Listed::id))
                         .map(each ->
-                                open.get(each.id()) instanceof Answer.Given<Description>(var known)
+                                open.get(each.id())
+                                                instanceof
+                                                CallResult.Success<Description>(var known)
                                         ? resource(known, null, clusterId, addresses)
                                         : closed(each, clusterId, addresses))
                         .toList());
@@ -173,9 +175,9 @@ public final class TransactionsController {
 
     private Description describe(String clusterId, String id) {
         cluster.image(clusterId);
-        Answer<Description> answer =
+        CallResult<Description> response =
                 cluster.transactionDirectory().describe(List.of(id)).join().get(id);
-        if (answer == null || isUnknown(answer)) {
+        if (response == null || isUnknown(response)) {
             throw Cluster.notFound(
                     404,
                     "Transactional id "
@@ -184,11 +186,11 @@ public final class TransactionsController {
                             + clusterId
                             + "/transactions.");
         }
-        return Cluster.given(answer);
+        return Cluster.valueOrThrow(response);
     }
 
-    private static boolean isUnknown(Answer<Description> answer) {
-        return answer instanceof Answer.Refused<Description>(Rejected why)
+    private static boolean isUnknown(CallResult<Description> response) {
+        return response instanceof CallResult.Failure<Description>(Rejection why)
                 && why.reason() == ErrorCode.TRANSACTIONAL_ID_NOT_FOUND;
     }
 
@@ -213,8 +215,8 @@ public final class TransactionsController {
     }
 
     private static @Nullable Long startOffset(
-            Description transaction, @Nullable Answer<List<Open>> open) {
-        if (!(open instanceof Answer.Given<List<Open>>(var known))) {
+            Description transaction, @Nullable CallResult<List<Open>> open) {
+        if (!(open instanceof CallResult.Success<List<Open>>(var known))) {
             return null;
         }
         return known.stream()
@@ -225,9 +227,9 @@ public final class TransactionsController {
     }
 
     private static @Nullable Long heldBack(
-            @Nullable Answer<Long> stable, @Nullable Answer<Long> end) {
-        return stable instanceof Answer.Given<Long>(Long from)
-                        && end instanceof Answer.Given<Long>(Long to)
+            @Nullable CallResult<Long> stable, @Nullable CallResult<Long> end) {
+        return stable instanceof CallResult.Success<Long>(Long from)
+                        && end instanceof CallResult.Success<Long>(Long to)
                 ? Long.valueOf(Math.max(0, to - from))
                 : null;
     }
@@ -255,7 +257,7 @@ public final class TransactionsController {
         if (!found.isOpen() || found.state().equals("PrepareCommit")) {
             throw new ProblemException(
                     Problem.of(
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.INVALID_TXN_STATE,
                                     "Transactional id "
                                             + id
@@ -277,8 +279,8 @@ public final class TransactionsController {
                                 "started_at",
                                 IsoTime.format(found.startMs())));
         for (int attempt = 1; ; attempt++) {
-            Answer<Done> answer = cluster.transactionDirectory().abort(found).join();
-            if (answer instanceof Answer.Refused<Done>(Rejected why)
+            CallResult<Done> response = cluster.transactionDirectory().abort(found).join();
+            if (response instanceof CallResult.Failure<Done>(Rejection why)
                     && why.reason() == ErrorCode.INVALID_TXN_STATE) {
                 throw new ProblemException(
                         PlanRequest.changed(
@@ -286,11 +288,11 @@ public final class TransactionsController {
                                         + id
                                         + " ended before it could be aborted. No later transaction was aborted."));
             }
-            boolean isUnderWay =
-                    answer instanceof Answer.Refused<Done>(Rejected why)
+            boolean isInProgress =
+                    response instanceof CallResult.Failure<Done>(Rejection why)
                             && why.reason() == ErrorCode.CONCURRENT_TRANSACTIONS;
-            if (!isUnderWay || attempt == ATTEMPTS_MAX) {
-                Cluster.given(answer);
+            if (!isInProgress || attempt == ATTEMPTS_MAX) {
+                Cluster.valueOrThrow(response);
                 return ResponseEntity.noContent().build();
             }
             Sleeper.SYSTEM.sleep(BACKOFF.delayMs(attempt));

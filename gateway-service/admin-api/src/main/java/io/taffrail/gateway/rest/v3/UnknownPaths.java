@@ -22,16 +22,16 @@ public final class UnknownPaths {
 
     @ExceptionHandler
     ResponseEntity<?> onProblem(ProblemException failure, HttpServletRequest request) {
-        return Failures.answer(failure.problem(), request);
+        return Failures.respond(failure.problem(), request);
     }
 
     @ExceptionHandler
     ResponseEntity<?> onPath(NoResourceFoundException failure, HttpServletRequest request) {
-        return Failures.answer(nothingAt(request.getRequestURI()), request);
+        return Failures.respond(unknownPath(request.getRequestURI()), request);
     }
 
     /** The error for an unknown path. */
-    public static Problem nothingAt(String path) {
+    public static Problem unknownPath(String path) {
         return Problem.notFound(
                 "There is no resource at "
                         + path
@@ -43,10 +43,10 @@ public final class UnknownPaths {
             HttpRequestMethodNotSupportedException failure, HttpServletRequest request) {
         String[] methods = Objects.requireNonNullElse(failure.getSupportedMethods(), new String[0]);
         var problem = Problem.methodNotAllowed(failure.getMethod(), String.join(", ", methods));
-        ResponseEntity<?> answer = Failures.answer(problem, request);
-        return ResponseEntity.status(answer.getStatusCode())
-                .headers(answer.getHeaders())
+        ResponseEntity<?> response = Failures.respond(problem, request);
+        return ResponseEntity.status(response.getStatusCode())
+                .headers(response.getHeaders())
                 .header("Allow", String.join(", ", methods))
-                .body(answer.getBody());
+                .body(response.getBody());
     }
 }

@@ -105,7 +105,7 @@ public final class UserGroupsController {
     }
 
     private ResponseEntity<Void> set(String group, String user, boolean isMember) {
-        cluster.carryOut(
+        cluster.execute(
                 cluster.accounts()
                         .change(
                                 cluster.caller().caller(),

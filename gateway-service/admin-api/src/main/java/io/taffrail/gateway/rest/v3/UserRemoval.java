@@ -2,7 +2,7 @@ package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.link.AccessAdmin;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.AccessRules;
@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * The resources that are removed with a user.
+ *
  * @param removesAcls false if a resource without ACLs is open to everyone
  */
 record UserRemoval(
@@ -77,8 +78,8 @@ record UserRemoval(
      * The separate deletions for rules levels below 6, where the controller cannot do them in one
      * step. The password is deleted first.
      */
-    List<Supplier<CompletableFuture<Answer<Done>>>> steps(AccessAdmin admin) {
-        List<Supplier<CompletableFuture<Answer<Done>>>> steps = new ArrayList<>();
+    List<Supplier<CompletableFuture<CallResult<Done>>>> steps(AccessAdmin admin) {
+        List<Supplier<CompletableFuture<CallResult<Done>>>> steps = new ArrayList<>();
         if (hasPassword) {
             steps.add(() -> admin.deletePassword(user));
         }

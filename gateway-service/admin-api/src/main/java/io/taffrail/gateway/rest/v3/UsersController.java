@@ -10,7 +10,7 @@ import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.access.CredentialRights;
+import io.taffrail.kernel.access.CredentialPermissions;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.plan.Plan;
@@ -51,7 +51,7 @@ public final class UsersController {
         return new Listing<>(
                 "KafkaUserList",
                 addresses.list("users"),
-                cluster.answer(cluster.accessAdmin().users()).stream()
+                cluster.await(cluster.accessAdmin().users()).stream()
                         .map(user ->
                                 new User(
                                         "KafkaUser",
@@ -68,11 +68,11 @@ public final class UsersController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("user") String user,
             HttpServletRequest request,
-            @RequestBody Requests.NewPassword asked) {
+            @RequestBody Requests.NewPassword body) {
         cluster.image(clusterId);
-        AccountChecks.requireNone(
-                CredentialRights.objectionToPassword(cluster.caller().now(), user));
-        String password = asked.password();
+        AccountChecks.requirePermitted(
+                CredentialPermissions.passwordRejection(cluster.caller().now(), user));
+        String password = body.password();
         if (password == null || password.isEmpty()) {
             throw Cluster.invalid("The field password is required and must not be empty.");
         }
@@ -99,7 +99,7 @@ public final class UsersController {
                             false));
         }
         PlanRequest.ofThread().confirm(() -> plan("set_password", user));
-        cluster.carryOut(
+        cluster.execute(
                 cluster.accessAdmin().setPassword(user, password),
                 image -> !image.access().credentials(user).equals(before));
     }
@@ -114,8 +114,8 @@ public final class UsersController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("user") String user) {
         AccessImage access = cluster.image(clusterId).access();
-        AccountChecks.requireNone(
-                CredentialRights.objectionToPassword(cluster.caller().now(), user));
+        AccountChecks.requirePermitted(
+                CredentialPermissions.passwordRejection(cluster.caller().now(), user));
         var removal = UserRemoval.of(access, cluster.caller(), user);
         boolean isForced = PlanRequest.flag(request, "force");
         if (removal.isEmpty()) {
@@ -136,15 +136,15 @@ public final class UsersController {
         Caller caller = cluster.caller().caller();
         if (accounts.isSupported()) {
             long deletedMs = access.account(user).deletedMs();
-            cluster.carryOut(
+            cluster.execute(
                     accounts.change(
                             caller, new AccessChange.DeleteUser(user, removal.removesAcls())),
                     image ->
                             image.access().account(user).deletedMs() != deletedMs
                                     && image.access().credentials(user).isEmpty());
         } else {
-            removal.steps(accounts.as(caller)).forEach(step -> cluster.carryOut(step.get()));
-            cluster.awaitShown(image -> image.access().credentials(user).isEmpty());
+            removal.steps(accounts.as(caller)).forEach(step -> cluster.execute(step.get()));
+            cluster.awaitVisible(image -> image.access().credentials(user).isEmpty());
         }
         return ResponseEntity.noContent().build();
     }

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Hidden;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.lang.reflect.Type;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpInputMessage;
@@ -34,9 +34,9 @@ public final class BodyGuard extends RequestBodyAdviceAdapter {
             MethodParameter parameter,
             Type type,
             Class<? extends HttpMessageConverter<?>> converter) {
-        Rejected withdrawn = HttpCall.callerOfThread().withdrawn();
-        if (withdrawn != null) {
-            throw new ProblemException(Problem.of(withdrawn));
+        Rejection revoked = HttpCall.callerOfThread().recheck();
+        if (revoked != null) {
+            throw new ProblemException(Problem.of(revoked));
         }
         return body;
     }

@@ -9,7 +9,7 @@ import io.taffrail.gateway.http.route.Route;
 import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.access.HistoryRights;
+import io.taffrail.kernel.access.HistoryPermissions;
 import io.taffrail.protocol.access.AuditTrail;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -45,7 +45,7 @@ public final class RouteFilter extends HttpFilter {
         try {
             match = RequestRules.check(request, response);
         } catch (ProblemException e) {
-            ProxyErrors.answerByPath(request, response, e.problem());
+            ProxyErrors.respondByPath(request, response, e.problem());
             return;
         }
         Audit audit = match == null ? null : auditOf(request, match);
@@ -81,7 +81,8 @@ public final class RouteFilter extends HttpFilter {
         }
         String type = variable.toUpperCase(Locale.ROOT);
         String name = match.get(variable);
-        return new Audit(audited.kind(), type, name, HistoryRights.topicOf(type, name), details);
+        return new Audit(
+                audited.kind(), type, name, HistoryPermissions.topicOf(type, name), details);
     }
 
     private final class Outcome implements AsyncListener {
@@ -109,7 +110,7 @@ public final class RouteFilter extends HttpFilter {
         }
 
         private Audit ofSubject(String subject) {
-            String topic = HistoryRights.topicOf("SUBJECT", subject);
+            String topic = HistoryPermissions.topicOf("SUBJECT", subject);
             return new Audit(audit.kind(), "SUBJECT", subject, topic, audit.details());
         }
 

@@ -4,13 +4,13 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProxyErrors;
-import io.taffrail.gateway.http.route.Need;
 import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteRequirement;
 import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -31,7 +31,7 @@ public final class RouteGuard implements HandlerInterceptor {
             return true;
         }
         CallerAccess caller = HttpCall.caller(request);
-        if (caller.now().isUnlimited() && caller.end() == null) {
+        if (caller.now().isUnlimited() && caller.authenticationError() == null) {
             return true;
         }
         // For the routes of a controller in this process.
@@ -40,18 +40,18 @@ public final class RouteGuard implements HandlerInterceptor {
                 String.valueOf(
                         request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
         Route route = RouteTable.of(request.getMethod(), pattern);
-        Need need = route == null ? null : route.need();
-        Rejected objection = objection(need, caller, variables(request));
-        if (objection != null) {
-            ProxyErrors.answerByPath(request, response, Problem.of(objection));
+        RouteRequirement need = route == null ? null : route.requirement();
+        Rejection rejection = rejection(need, caller, variables(request));
+        if (rejection != null) {
+            ProxyErrors.respondByPath(request, response, Problem.of(rejection));
         }
-        return objection == null;
+        return rejection == null;
     }
 
-    private static @Nullable Rejected objection(
-            @Nullable Need need, CallerAccess caller, Map<?, ?> variables) {
-        if (caller.scope() != null && !(need instanceof Need.Nothing)) {
-            return new Rejected(
+    private static @Nullable Rejection rejection(
+            @Nullable RouteRequirement need, CallerAccess caller, Map<?, ?> variables) {
+        if (caller.scope() != null && !(need instanceof RouteRequirement.Public)) {
+            return new Rejection(
                     ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "this browser token is valid only for /topics/"
                             + caller.scope().topic()
@@ -59,18 +59,21 @@ public final class RouteGuard implements HandlerInterceptor {
         }
         return switch (need) {
             case null ->
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                             "only super users can perform this operation");
-            case Need.Nothing _ -> null;
-            case Need.User _, Need.Listed _, Need.InBody _ -> caller.end();
-            case Need.Right right ->
-                    caller.objection(
-                            right.operation(),
-                            right.kind(),
-                            right.variable() == null
+            case RouteRequirement.Public _ -> null;
+            case RouteRequirement.Authenticated _,
+                    RouteRequirement.Filtered _,
+                    RouteRequirement.InBody _ ->
+                    caller.authenticationError();
+            case RouteRequirement.Permission permission ->
+                    caller.rejection(
+                            permission.operation(),
+                            permission.kind(),
+                            permission.variable() == null
                                     ? ResourceKind.CLUSTER_NAME
-                                    : String.valueOf(variables.get(right.variable())));
+                                    : String.valueOf(variables.get(permission.variable())));
         };
     }
 

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.app.signin;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.CallerRights;
+import io.taffrail.gateway.access.CallerPermissions;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.kernel.access.Caller;
@@ -25,24 +25,24 @@ import org.springframework.security.core.context.SecurityContextHolder;
 final class CallerFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
-    private final transient CallerRights rights;
-    private final transient SignInRefusals refusals;
-    private final transient @Nullable Function<String, CallerAccess> strangers;
+    private final transient CallerPermissions permissions;
+    private final transient UnauthorizedEntryPoint rejections;
+    private final transient @Nullable Function<String, CallerAccess> anonymousAccess;
     private final transient Predicate<HttpServletRequest> isOpen;
 
     /**
-     * @param strangers the permissions of unauthenticated callers, by address; null if
-     * authentication is required
+     * @param anonymousAccess the permissions of unauthenticated callers, by address; null if
+     *     authentication is required
      * @param isOpen whether a request may proceed without credentials
      */
     CallerFilter(
-            CallerRights rights,
-            SignInRefusals refusals,
-            @Nullable Function<String, CallerAccess> strangers,
+            CallerPermissions permissions,
+            UnauthorizedEntryPoint rejections,
+            @Nullable Function<String, CallerAccess> anonymousAccess,
             Predicate<HttpServletRequest> isOpen) {
-        this.rights = rights;
-        this.refusals = refusals;
-        this.strangers = strangers;
+        this.permissions = permissions;
+        this.rejections = rejections;
+        this.anonymousAccess = anonymousAccess;
         this.isOpen = isOpen;
     }
 
@@ -52,21 +52,21 @@ final class CallerFilter extends HttpFilter {
             throws IOException, ServletException {
         Authentication found = SecurityContextHolder.getContext().getAuthentication();
         String host = request.getRemoteAddr();
-        if (found instanceof SignedIn user) {
-            go(request, response, chain, user.access(rights, host));
-        } else if (strangers != null) {
-            refusals.offer(request, response);
-            go(request, response, chain, strangers.apply(host));
+        if (found instanceof UserAuthentication user) {
+            proceed(request, response, chain, user.access(permissions, host));
+        } else if (anonymousAccess != null) {
+            rejections.addChallenges(request, response);
+            proceed(request, response, chain, anonymousAccess.apply(host));
         } else if (isOpen.test(request)) {
-            var nobody = rights.of(Caller.anonymous(host), Credential.MISSING, null);
-            go(request, response, chain, nobody);
+            var anonymous = permissions.of(Caller.anonymous(host), Credential.MISSING, null);
+            proceed(request, response, chain, anonymous);
         } else {
-            refusals.commence(
+            rejections.commence(
                     request, response, new InsufficientAuthenticationException("no credentials"));
         }
     }
 
-    private void go(
+    private void proceed(
             HttpServletRequest request,
             HttpServletResponse response,
             FilterChain chain,
@@ -74,7 +74,7 @@ final class CallerFilter extends HttpFilter {
             throws IOException, ServletException {
         HttpCall.setCaller(
                 request,
-                rights.hasQuotas() ? caller.withClientId(HttpCall.clientId(request)) : caller);
+                permissions.hasQuotas() ? caller.withClientId(HttpCall.clientId(request)) : caller);
         chain.doFilter(request, response);
     }
 }

@@ -14,7 +14,7 @@ import org.springframework.security.web.authentication.preauth.PreAuthenticatedA
 final class CertificateProvider implements AuthenticationProvider {
 
     /** The name for a certificate that no mapping rule matches. */
-    static final String NOBODY = "";
+    static final String UNMAPPED = "";
 
     private final Clock clock;
 
@@ -23,20 +23,21 @@ final class CertificateProvider implements AuthenticationProvider {
     }
 
     @Override
-    public Authentication authenticate(Authentication shown) {
-        if (shown.getName().equals(NOBODY)) {
+    public Authentication authenticate(Authentication presented) {
+        if (presented.getName().equals(UNMAPPED)) {
             throw new BadCredentialsException(
                     "no rule in ssl.principal.mapping.rules matches the certificate");
         }
         long expiresMs =
-                shown.getCredentials() instanceof X509Certificate certificate
+                presented.getCredentials() instanceof X509Certificate certificate
                         ? certificate.getNotAfter().getTime()
                         : ApiKey.NEVER;
-        return new SignedIn(shown.getName(), Origin.external(clock.nowMs(), Set.of()), expiresMs);
+        return new UserAuthentication(
+                presented.getName(), Origin.external(clock.nowMs(), Set.of()), expiresMs);
     }
 
     @Override
-    public boolean supports(Class<?> shown) {
-        return PreAuthenticatedAuthenticationToken.class.isAssignableFrom(shown);
+    public boolean supports(Class<?> presented) {
+        return PreAuthenticatedAuthenticationToken.class.isAssignableFrom(presented);
     }
 }

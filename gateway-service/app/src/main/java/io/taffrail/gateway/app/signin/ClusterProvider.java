@@ -40,17 +40,17 @@ final class ClusterProvider implements AuthenticationProvider {
     }
 
     @Override
-    public @Nullable Authentication authenticate(Authentication shown) {
+    public @Nullable Authentication authenticate(Authentication presented) {
         ClusterCredentials.Identity found =
-                shown instanceof BearerTokenAuthenticationToken bearer
+                presented instanceof BearerTokenAuthenticationToken bearer
                         ? credentials.ofKey(bearer.getToken())
-                        : credentials.ofPassword(shown);
+                        : credentials.ofPassword(presented);
         if (found == null) {
             return null;
         }
         Optional.ofNullable(accounts.users().apiKeys().get(found.origin().reference()))
                 .ifPresent(this::recordUse);
-        return new SignedIn(found.user(), found.origin(), found.expiresMs());
+        return new UserAuthentication(found.user(), found.origin(), found.expiresMs());
     }
 
     /** Asynchronous, so that no request waits for it, and limited to one attempt a minute. */
@@ -70,8 +70,8 @@ final class ClusterProvider implements AuthenticationProvider {
     }
 
     @Override
-    public boolean supports(Class<?> shown) {
-        return BearerTokenAuthenticationToken.class.isAssignableFrom(shown)
-                || UsernamePasswordAuthenticationToken.class.isAssignableFrom(shown);
+    public boolean supports(Class<?> presented) {
+        return BearerTokenAuthenticationToken.class.isAssignableFrom(presented)
+                || UsernamePasswordAuthenticationToken.class.isAssignableFrom(presented);
     }
 }

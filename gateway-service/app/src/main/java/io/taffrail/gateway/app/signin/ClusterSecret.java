@@ -28,14 +28,14 @@ public final class ClusterSecret {
 
     private static final int BYTES = 32;
 
-    private final @Nullable String ofFile;
+    private final @Nullable String fileSecret;
     private final Accounts accounts;
-    private final String own;
+    private final String localSecret;
 
-    private ClusterSecret(@Nullable String ofFile, Accounts accounts) {
-        this.ofFile = ofFile;
+    private ClusterSecret(@Nullable String fileSecret, Accounts accounts) {
+        this.fileSecret = fileSecret;
         this.accounts = accounts;
-        this.own = random();
+        this.localSecret = random();
     }
 
     private static String random() {
@@ -46,7 +46,7 @@ public final class ClusterSecret {
 
     /**
      * @param file if null, the secret is stored in the metadata or, below level 6, only in this
-     * process
+     *     process
      * @throws IllegalArgumentException if the file is unreadable or empty
      */
     public static ClusterSecret read(@Nullable Path file, Accounts accounts) {
@@ -67,25 +67,28 @@ public final class ClusterSecret {
 
     /** Whether this gateway's signatures are accepted by other gateways and after a restart. */
     boolean isShared() {
-        return ofFile != null || accounts.isSupported();
+        return fileSecret != null || accounts.isSupported();
     }
 
     String forReading() {
-        return ofFile != null
-                ? ofFile
-                : Objects.requireNonNullElse(accounts.users().tokenSecret(), own);
+        return fileSecret != null
+                ? fileSecret
+                : Objects.requireNonNullElse(accounts.users().tokenSecret(), localSecret);
     }
 
     /** Creates the cluster's secret if it has none yet. */
     String forSigning() {
         boolean isMissing =
-                ofFile == null && accounts.users().tokenSecret() == null && accounts.isSupported();
+                fileSecret == null
+                        && accounts.users().tokenSecret() == null
+                        && accounts.isSupported();
         if (isMissing
                 && !accounts.changeAndAwait(
                         Caller.anonymous(""),
                         new AccessChange.CreateTokenSecret(random()),
                         users -> users.tokenSecret() != null)) {
-            throw new ProblemException(new CannotCheckYet("no controller is available").problem());
+            throw new ProblemException(
+                    new AuthenticationUnavailableException("no controller is available").problem());
         }
         return forReading();
     }

@@ -24,24 +24,25 @@ final class IssuedTokens implements AuthenticationProvider {
     }
 
     @Override
-    public @Nullable Authentication authenticate(Authentication shown) {
-        String text = ((BearerTokenAuthenticationToken) shown).getToken();
+    public @Nullable Authentication authenticate(Authentication presented) {
+        String text = ((BearerTokenAuthenticationToken) presented).getToken();
         if (KeyText.parse(text) != null) {
             return null;
         }
         try {
             JwtValidator.Valid token = validator.validate(text, accounts.users(), clock.nowMs());
-            return new SignedIn(token.user(), token.origin(), token.expiresMs());
+            return new UserAuthentication(token.user(), token.origin(), token.expiresMs());
         } catch (JwtValidator.Invalid e) {
             throw e.isUndecided()
-                    ? new CannotCheckYet("the token issuer's signing keys cannot be loaded")
+                    ? new AuthenticationUnavailableException(
+                            "the token issuer's signing keys cannot be loaded")
                     : new BadCredentialsException(
                             "the token was rejected, because " + e.getMessage(), e);
         }
     }
 
     @Override
-    public boolean supports(Class<?> shown) {
-        return BearerTokenAuthenticationToken.class.isAssignableFrom(shown);
+    public boolean supports(Class<?> presented) {
+        return BearerTokenAuthenticationToken.class.isAssignableFrom(presented);
     }
 }

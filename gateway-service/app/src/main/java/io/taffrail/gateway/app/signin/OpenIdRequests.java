@@ -28,22 +28,22 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
     private static final String PATH = SecurityChain.SESSION + "/";
 
     /** How long a user may take to sign in at the provider. */
-    private static final Duration MAX = Duration.ofMinutes(10);
+    private static final Duration MAX_AGE = Duration.ofMinutes(10);
 
-    private final SignedTokens tokens;
+    private final GatewayTokenSigner tokens;
     private final Clock clock;
 
-    OpenIdRequests(SignedTokens tokens, Clock clock) {
+    OpenIdRequests(GatewayTokenSigner tokens, Clock clock) {
         this.tokens = tokens;
         this.clock = clock;
     }
 
     @Override
     public void saveAuthorizationRequest(
-            @Nullable OAuth2AuthorizationRequest asked,
+            @Nullable OAuth2AuthorizationRequest authorization,
             HttpServletRequest request,
             HttpServletResponse response) {
-        if (asked == null) {
+        if (authorization == null) {
             send(request, response, "", Duration.ZERO);
             return;
         }
@@ -51,22 +51,22 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
         String text =
                 tokens.sign(claims ->
                         claims.issuedAt(now)
-                                .expiresAt(now.plus(MAX))
-                                .claim("uri", asked.getAuthorizationUri())
-                                .claim("client", asked.getClientId())
-                                .claim("back", text(asked.getRedirectUri()))
-                                .claim("state", text(asked.getState()))
-                                .claim("scopes", String.join(" ", asked.getScopes()))
-                                .claim("attributes", asked.getAttributes()));
-        send(request, response, text, MAX);
+                                .expiresAt(now.plus(MAX_AGE))
+                                .claim("uri", authorization.getAuthorizationUri())
+                                .claim("client", authorization.getClientId())
+                                .claim("back", text(authorization.getRedirectUri()))
+                                .claim("state", text(authorization.getState()))
+                                .claim("scopes", String.join(" ", authorization.getScopes()))
+                                .claim("attributes", authorization.getAttributes()));
+        send(request, response, text, MAX_AGE);
     }
 
     private static String text(@Nullable String given) {
         return Objects.requireNonNull(given, "the request to the provider is incomplete");
     }
 
-    private static Map<String, Object> attributes(Jwt kept) {
-        return Objects.requireNonNullElse(kept.getClaimAsMap("attributes"), Map.of());
+    private static Map<String, Object> attributes(Jwt stored) {
+        return Objects.requireNonNullElse(stored.getClaimAsMap("attributes"), Map.of());
     }
 
     /** Uses SameSite=Lax, because a strict cookie is not sent on the redirect from the provider. */
@@ -87,25 +87,26 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
     public @Nullable OAuth2AuthorizationRequest loadAuthorizationRequest(
             HttpServletRequest request) {
         Cookie cookie = WebUtils.getCookie(request, NAME);
-        SignedTokens.Said kept = cookie == null ? null : tokens.read(cookie.getValue());
-        if (kept == null || kept.endMs() <= clock.nowMs()) {
+        GatewayTokenSigner.VerifiedToken stored =
+                cookie == null ? null : tokens.read(cookie.getValue());
+        if (stored == null || stored.endMs() <= clock.nowMs()) {
             return null;
         }
         return OAuth2AuthorizationRequest.authorizationCode()
-                .authorizationUri(kept.text("uri"))
-                .clientId(kept.text("client"))
-                .redirectUri(kept.text("back"))
-                .state(kept.text("state"))
-                .scopes(Set.of(kept.text("scopes").split(" ")))
-                .attributes(attributes(kept.token()))
+                .authorizationUri(stored.text("uri"))
+                .clientId(stored.text("client"))
+                .redirectUri(stored.text("back"))
+                .state(stored.text("state"))
+                .scopes(Set.of(stored.text("scopes").split(" ")))
+                .attributes(attributes(stored.token()))
                 .build();
     }
 
     @Override
     public @Nullable OAuth2AuthorizationRequest removeAuthorizationRequest(
             HttpServletRequest request, HttpServletResponse response) {
-        OAuth2AuthorizationRequest kept = loadAuthorizationRequest(request);
+        OAuth2AuthorizationRequest stored = loadAuthorizationRequest(request);
         saveAuthorizationRequest(null, request, response);
-        return kept;
+        return stored;
     }
 }

@@ -53,7 +53,7 @@ final class OpenIdSignIn {
     private static final Logger LOG = LoggerFactory.getLogger(OpenIdSignIn.class);
     private static final String PROVIDER = "provider";
     private static final String START = SecurityChain.SESSION + "/openid";
-    private static final String BACK = SecurityChain.SESSION + "/code/";
+    private static final String CALLBACK = SecurityChain.SESSION + "/code/";
 
     /** Relative to the callback URL, so that it works under any path prefix of a proxy. */
     private static final String DASHBOARD = "../../../";
@@ -69,7 +69,8 @@ final class OpenIdSignIn {
 
     List<Filter> filters(SessionCookies sessions, OpenIdRequests requests) {
         ClientRegistrationRepository clients = id -> id.equals(PROVIDER) ? registration() : null;
-        return List.of(leave(clients, requests), comeBack(clients, sessions, requests));
+        return List.of(
+                redirectFilter(clients, requests), callbackFilter(clients, sessions, requests));
     }
 
     /**
@@ -84,7 +85,7 @@ final class OpenIdSignIn {
                             .registrationId(PROVIDER)
                             .clientId(client.clientId())
                             .clientSecret(client.clientSecret())
-                            .redirectUri("{baseUrl}" + BACK + "{registrationId}")
+                            .redirectUri("{baseUrl}" + CALLBACK + "{registrationId}")
                             .scope("openid", "profile", "email")
                             .build();
             registration = known;
@@ -92,21 +93,22 @@ final class OpenIdSignIn {
         return known;
     }
 
-    private static Filter leave(ClientRegistrationRepository clients, OpenIdRequests requests) {
+    private static Filter redirectFilter(
+            ClientRegistrationRepository clients, OpenIdRequests requests) {
         var resolver = new DefaultOAuth2AuthorizationRequestResolver(clients, START);
         resolver.setAuthorizationRequestCustomizer(
                 OAuth2AuthorizationRequestCustomizers.withPkce());
         var filter = new OAuth2AuthorizationRequestRedirectFilter(new BehindProxy(resolver));
         filter.setAuthorizationRequestRepository(requests);
-        filter.setAuthenticationFailureHandler(OpenIdSignIn::refuse);
+        filter.setAuthenticationFailureHandler(OpenIdSignIn::reject);
         return filter;
     }
 
-    private Filter comeBack(
+    private Filter callbackFilter(
             ClientRegistrationRepository clients,
             SessionCookies sessions,
             OpenIdRequests requests) {
-        var filter = new OAuth2LoginAuthenticationFilter(clients, new NoClients(), BACK + "*");
+        var filter = new OAuth2LoginAuthenticationFilter(clients, new NoClients(), CALLBACK + "*");
         var provider =
                 new OidcAuthorizationCodeAuthenticationProvider(
                         new RestClientAuthorizationCodeTokenResponseClient(), this::user);
@@ -115,7 +117,7 @@ final class OpenIdSignIn {
         filter.setAuthorizationRequestRepository(requests);
         filter.setSecurityContextRepository(sessions);
         filter.setAuthenticationSuccessHandler((_, response, _) -> redirect(response, DASHBOARD));
-        filter.setAuthenticationFailureHandler(OpenIdSignIn::refuse);
+        filter.setAuthenticationFailureHandler(OpenIdSignIn::reject);
         return filter;
     }
 
@@ -155,32 +157,32 @@ final class OpenIdSignIn {
 
         @Override
         public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request) {
-            return placed(direct.resolve(request), request);
+            return withRedirectUri(direct.resolve(request), request);
         }
 
         @Override
         public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request, String id) {
-            return placed(direct.resolve(request, id), request);
+            return withRedirectUri(direct.resolve(request, id), request);
         }
 
-        private static @Nullable OAuth2AuthorizationRequest placed(
-                @Nullable OAuth2AuthorizationRequest asked, HttpServletRequest request) {
-            return asked == null
+        private static @Nullable OAuth2AuthorizationRequest withRedirectUri(
+                @Nullable OAuth2AuthorizationRequest authorization, HttpServletRequest request) {
+            return authorization == null
                     ? null
-                    : OAuth2AuthorizationRequest.from(asked)
-                            .redirectUri(ClientAddress.base(request) + BACK + PROVIDER)
+                    : OAuth2AuthorizationRequest.from(authorization)
+                            .redirectUri(ClientAddress.base(request) + CALLBACK + PROVIDER)
                             .build();
         }
     }
 
-    private static void refuse(
+    private static void reject(
             HttpServletRequest request,
             HttpServletResponse response,
-            AuthenticationException refusal) {
+            AuthenticationException rejection) {
         LOG.warn(
                 "an OpenID Connect sign-in failed: {} ({})",
-                refusal.getMessage(),
-                String.valueOf(refusal.getCause()));
+                rejection.getMessage(),
+                String.valueOf(rejection.getCause()));
         redirect(response, DASHBOARD + "?sign-in=refused");
     }
 

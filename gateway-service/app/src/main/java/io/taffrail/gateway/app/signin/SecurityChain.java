@@ -34,36 +34,37 @@ final class SecurityChain {
     static final String SESSION = "/ui/v1/session";
 
     private final SessionCookies sessions;
-    private final SignInRefusals refusals;
+    private final UnauthorizedEntryPoint rejections;
     private final CertificateNames names;
 
-    SecurityChain(SessionCookies sessions, SignInRefusals refusals, CertificateNames names) {
+    SecurityChain(
+            SessionCookies sessions, UnauthorizedEntryPoint rejections, CertificateNames names) {
         this.sessions = sessions;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.names = names;
     }
 
     /**
      * @param users authenticates credentials
-     * @param further run before the filters that read credentials
+     * @param additional run before the filters that read credentials
      * @param last receives every request, with the result of authentication
      */
-    Filter of(AuthenticationManager users, List<Filter> further, Filter last) {
+    Filter of(AuthenticationManager users, List<Filter> additional, Filter last) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new SecurityContextHolderFilter(sessions));
         filters.add(signOut());
-        filters.addAll(further);
+        filters.addAll(additional);
         filters.add(signIn(users));
         filters.add(certificates(users));
         filters.add(tokens(users));
-        filters.add(new BasicAuthenticationFilter(users, refusals));
+        filters.add(new BasicAuthenticationFilter(users, rejections));
         filters.add(last);
         var proxy =
                 new FilterChainProxy(
                         new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters));
         // Paths contain group and topic names. Authorization does not depend on the path: each
         // endpoint checks the name that it actually uses.
-        proxy.setFirewall(new AnyPath());
+        proxy.setFirewall(new PermissiveFirewall());
         proxy.afterPropertiesSet();
         return proxy;
     }
@@ -94,7 +95,7 @@ final class SecurityChain {
         filter.setSecurityContextRepository(sessions);
         filter.setAuthenticationSuccessHandler(
                 (_, response, _) -> response.setStatus(HttpStatus.NO_CONTENT.value()));
-        filter.setAuthenticationFailureHandler(refusals::commence);
+        filter.setAuthenticationFailureHandler(rejections::commence);
         return filter;
     }
 
@@ -103,7 +104,7 @@ final class SecurityChain {
         filter.setPrincipalExtractor(certificate ->
                 Objects.requireNonNullElse(
                         names.nameOf(certificate.getSubjectX500Principal().getName()),
-                        CertificateProvider.NOBODY));
+                        CertificateProvider.UNMAPPED));
         filter.setAuthenticationManager(users);
         filter.setSecurityContextRepository(new RequestAttributeSecurityContextRepository());
         return filter;
@@ -112,8 +113,8 @@ final class SecurityChain {
     private Filter tokens(AuthenticationManager users) {
         var filter =
                 new BearerTokenAuthenticationFilter(
-                        ShownTokens.restrictingUrls(users), new ShownTokens());
-        filter.setAuthenticationEntryPoint(refusals);
+                        RequestTokenConverter.restrictingUrls(users), new RequestTokenConverter());
+        filter.setAuthenticationEntryPoint(rejections);
         return filter;
     }
 

@@ -33,11 +33,12 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "dashboard")
 public final class SessionController {
 
-    private final SignIn signIn;
+    private final HttpAuthentication signIn;
     private final ClusterMetadata metadata;
     private final ConnectClusters connect;
 
-    public SessionController(SignIn signIn, ClusterMetadata metadata, ConnectClusters connect) {
+    public SessionController(
+            HttpAuthentication signIn, ClusterMetadata metadata, ConnectClusters connect) {
         this.signIn = signIn;
         this.metadata = metadata;
         this.connect = connect;
@@ -68,12 +69,12 @@ public final class SessionController {
     Session session() {
         CallerAccess caller = HttpCall.callerOfThread();
         Access now = caller.now();
-        boolean isAsked = signIn.isAsked();
-        boolean isKnown = caller.end() == null;
+        boolean isRequested = signIn.isEnabled();
+        boolean isKnown = caller.authenticationError() == null;
         return new Session(
-                isAsked,
+                isRequested,
                 signIn.hasOpenId(),
-                isAsked && isKnown ? name(caller.caller().principal()) : null,
+                isRequested && isKnown ? name(caller.caller().principal()) : null,
                 Arrays.stream(Operation.values()).filter(now::allowsOnCluster).toList(),
                 now.allowsOnCluster(Operation.CREATE)
                         || now.allowsAny(Operation.CREATE, ResourceKind.TOPIC),

@@ -40,28 +40,32 @@ final class SessionCookies implements SecurityContextRepository {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionCookies.class);
 
-    private final SignedTokens tokens;
+    private final GatewayTokenSigner tokens;
     private final Accounts accounts;
     private final String groupsClaim;
     private final Clock clock;
-    private final Duration max;
+    private final Duration maxAge;
 
     /**
-     * @param max how long a session lasts
+     * @param maxAge how long a session lasts
      */
     SessionCookies(
-            SignedTokens tokens, Accounts accounts, String groupsClaim, Clock clock, Duration max) {
+            GatewayTokenSigner tokens,
+            Accounts accounts,
+            String groupsClaim,
+            Clock clock,
+            Duration maxAge) {
         this.tokens = tokens;
         this.accounts = accounts;
         this.groupsClaim = groupsClaim;
         this.clock = clock;
-        this.max = max;
+        this.maxAge = maxAge;
     }
 
     @Override
     @Deprecated
     public SecurityContext loadContext(HttpRequestResponseHolder holder) {
-        SignedIn user = user(holder.getRequest());
+        UserAuthentication user = user(holder.getRequest());
         return user == null ? new SecurityContextImpl() : new SecurityContextImpl(user);
     }
 
@@ -70,19 +74,19 @@ final class SessionCookies implements SecurityContextRepository {
         return user(request) != null;
     }
 
-    private @Nullable SignedIn user(HttpServletRequest request) {
+    private @Nullable UserAuthentication user(HttpServletRequest request) {
         Cookie cookie = WebUtils.getCookie(request, NAME);
         // Browsers also send the cookie with requests from other origins on the same site.
-        if (cookie == null || OriginFilter.isOfForeignPage(request)) {
+        if (cookie == null || OriginFilter.isCrossOrigin(request)) {
             return null;
         }
-        SignedTokens.Said session = tokens.read(cookie.getValue());
+        GatewayTokenSigner.VerifiedToken session = tokens.read(cookie.getValue());
         if (session == null) {
             return null;
         }
         try {
             Origin origin = tokens.credential(session, session.user()).origin();
-            return new SignedIn(session.user(), origin, session.endMs());
+            return new UserAuthentication(session.user(), origin, session.endMs());
         } catch (CredentialsExpiredException ended) {
             return null;
         }
@@ -98,7 +102,7 @@ final class SessionCookies implements SecurityContextRepository {
         String user = signedIn.getName();
         Instant now = Instant.ofEpochMilli(clock.nowMs());
         Origin origin =
-                signedIn instanceof SignedIn own
+                signedIn instanceof UserAuthentication own
                         ? own.credential().origin()
                         : Origin.external(
                                 clock.nowMs(),
@@ -108,13 +112,13 @@ final class SessionCookies implements SecurityContextRepository {
         String session =
                 tokens.sign(
                         origin.withSession(UUID.randomUUID().toString()),
-                        claims -> claims.subject(user).issuedAt(now).expiresAt(now.plus(max)));
-        send(request, response, session, max);
+                        claims -> claims.subject(user).issuedAt(now).expiresAt(now.plus(maxAge)));
+        send(request, response, session, maxAge);
     }
 
     /** Signs the browser out, and revokes copies of its cookie and credentials derived from it. */
     void delete(HttpServletRequest request, HttpServletResponse response) {
-        SignedIn user = user(request);
+        UserAuthentication user = user(request);
         String session = user == null ? "" : user.credential().origin().session();
         if (user != null && !session.isEmpty() && accounts.isSupported()) {
             String name = user.getName();

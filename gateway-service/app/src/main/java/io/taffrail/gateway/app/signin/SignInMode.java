@@ -12,7 +12,7 @@ public enum SignInMode {
     OPTIONAL;
 
     /** Whether these rules reject a client without credentials. */
-    public boolean refusesStrangers(AccessRules rules) {
+    public boolean rejectsAnonymous(AccessRules rules) {
         return switch (this) {
             case AUTO -> rules.settings().areAclsOn();
             case REQUIRED -> true;

@@ -6,10 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How a gateway authenticates its HTTP clients.
+ *
  * @param sessionMax how long a dashboard session lasts
  * @param kafkas token and certificate settings, under Kafka's names
  * @param isTransition whether clients without credentials still have all permissions, while a
- * running cluster is being secured
+ *     running cluster is being secured
  * @param openId null if no OpenID Connect provider is configured
  */
 public record SignInSettings(
@@ -25,6 +26,7 @@ public record SignInSettings(
 
     /**
      * This cluster's client registration at an OpenID Connect provider.
+     *
      * @param issuer the provider's URL
      * @param userClaim the token claim that holds the user name
      */

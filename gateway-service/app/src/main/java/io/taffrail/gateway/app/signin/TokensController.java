@@ -11,7 +11,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.rest.v3.StrictRequest;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,19 +34,20 @@ public final class TokensController {
     private static final long SECONDS_MAX = Duration.ofDays(1).toSeconds();
     private static final Set<Operation> POSSIBLE = Set.of(Operation.READ, Operation.WRITE);
 
-    private final SignIn signIn;
+    private final HttpAuthentication signIn;
     private final Clock clock;
 
-    public TokensController(SignIn signIn, Clock clock) {
+    public TokensController(HttpAuthentication signIn, Clock clock) {
         this.signIn = signIn;
         this.clock = clock;
     }
 
     /**
      * The scope of the requested token.
+     *
      * @param operations READ, WRITE or both; READ by default
      * @param key the record key, or use {@code keyPrefix} for a key prefix; all keys if both are
-     * absent
+     *     absent
      * @param recordsPerS how many records may be written per second
      * @param expiresIn the lifetime in seconds, up to a day; 900 by default
      */
@@ -64,27 +65,27 @@ public final class TokensController {
 
     /** Issues a browser token. It never allows more than its creator's current permissions. */
     @PostMapping(path = "/tokens", produces = "application/json")
-    ResponseEntity<TokenResponse> make(@RequestBody TokenRequest wanted) {
-        CallerAccess maker = HttpCall.callerOfThread();
-        if (!signIn.isAsked()) {
+    ResponseEntity<TokenResponse> make(@RequestBody TokenRequest request) {
+        CallerAccess creator = HttpCall.callerOfThread();
+        if (!signIn.isEnabled()) {
             throw new ProblemException(
                     Problem.badRequest(
                             "authentication is not enabled on this gateway, so a token would protect nothing: set"
                                     + " authorizer.class.name"));
         }
-        TokenScope scope = scope(wanted);
+        TokenScope scope = scope(request);
         for (Operation operation : scope.operations()) {
-            Rejected objection = maker.objection(operation, ResourceKind.TOPIC, scope.topic());
-            if (objection != null) {
-                throw new ProblemException(Problem.of(objection));
+            Rejection rejection = creator.rejection(operation, ResourceKind.TOPIC, scope.topic());
+            if (rejection != null) {
+                throw new ProblemException(Problem.of(rejection));
             }
         }
-        long seconds = wanted.expiresIn() == null ? SECONDS_DEFAULT : wanted.expiresIn();
+        long seconds = request.expiresIn() == null ? SECONDS_DEFAULT : request.expiresIn();
         if (seconds < 1 || seconds > SECONDS_MAX) {
             throw invalid("expires_in " + seconds + " is outside the range 1 to " + SECONDS_MAX);
         }
         Instant now = Instant.ofEpochMilli(clock.nowMs());
-        Credential parent = maker.credential();
+        Credential parent = creator.credential();
         Instant until =
                 Instant.ofEpochMilli(
                         Math.min(now.toEpochMilli() + 1_000 * seconds, parent.expiresMs()));
@@ -93,9 +94,9 @@ public final class TokensController {
                     Problem.unauthorized("the credential has expired: authenticate again"));
         }
         String token =
-                signIn.pageTokens()
-                        .make(
-                                maker.caller().principal().name(),
+                signIn.browserTokens()
+                        .create(
+                                creator.caller().principal().name(),
                                 parent.origin(),
                                 scope,
                                 now,
@@ -105,24 +106,24 @@ public final class TokensController {
                 .body(new TokenResponse(token, until.toString()));
     }
 
-    private static TokenScope scope(TokenRequest wanted) {
-        String topic = wanted.topic();
+    private static TokenScope scope(TokenRequest request) {
+        String topic = request.topic();
         if (topic == null || topic.isEmpty()) {
             throw invalid("topic is missing: a token is valid for one topic");
         }
         Set<Operation> operations =
-                wanted.operations() == null ? Set.of(Operation.READ) : wanted.operations();
+                request.operations() == null ? Set.of(Operation.READ) : request.operations();
         if (operations.isEmpty() || !POSSIBLE.containsAll(operations)) {
             throw invalid("invalid operations " + operations + ": use READ, WRITE or both");
         }
-        if (wanted.key() != null && wanted.keyPrefix() != null) {
+        if (request.key() != null && request.keyPrefix() != null) {
             throw invalid("key and key_prefix are mutually exclusive: specify only one");
         }
-        if ("".equals(wanted.keyPrefix())) {
+        if ("".equals(request.keyPrefix())) {
             throw invalid(
                     "key_prefix is empty, which would match every key: omit it to allow all keys");
         }
-        int rate = wanted.recordsPerS() == null ? 0 : wanted.recordsPerS();
+        int rate = request.recordsPerS() == null ? 0 : request.recordsPerS();
         if (rate < 0) {
             throw invalid("records_per_s " + rate + " is negative");
         }
@@ -130,8 +131,8 @@ public final class TokensController {
                 UUID.randomUUID().toString(),
                 topic,
                 operations,
-                wanted.key() == null ? wanted.keyPrefix() : wanted.key(),
-                wanted.keyPrefix() != null,
+                request.key() == null ? request.keyPrefix() : request.key(),
+                request.keyPrefix() != null,
                 rate);
     }
 

@@ -6,9 +6,9 @@ import io.taffrail.gateway.http.route.Route;
 import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
-import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
+import io.taffrail.schema.format.SchemaViolation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -86,7 +86,7 @@ final class OpenApiDocument {
             byte[] bytes = value.getBytes(UTF_8);
             try {
                 codec.encode(bytes, 0, bytes.length, 0);
-            } catch (Misfit e) {
+            } catch (SchemaViolation e) {
                 violations.add(e.getMessage() + " in " + value);
             }
         }

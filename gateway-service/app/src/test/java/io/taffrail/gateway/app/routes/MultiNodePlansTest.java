@@ -3,7 +3,7 @@ package io.taffrail.gateway.app.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.kernel.metadata.CanaryTopic;
@@ -222,7 +222,7 @@ class MultiNodePlansTest {
                 .produce(
                         new TopicPartition("hanging", 0),
                         TransactionalLog.batch(77, 0, "one"),
-                        Acks.ALL,
+                        ProduceAcks.ALL,
                         1_000)
                 .join();
         String path = CLUSTER + "/topics/hanging/partitions/0/transactions";

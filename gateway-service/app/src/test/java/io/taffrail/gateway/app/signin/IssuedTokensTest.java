@@ -31,9 +31,9 @@ class IssuedTokensTest {
     private static SecuredGateway secured;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
+    static void start(@TempDir Path directory) throws Exception {
         key = new ECKeyGenerator(Curve.P_256).keyID("one").generate();
-        Path keys = folder.resolve("keys.json");
+        Path keys = directory.resolve("keys.json");
         Files.writeString(keys, new JWKSet(key.toPublicJWK()).toString());
         String kafkas = "taffrail.gateway.broker-properties.[sasl.oauthbearer.";
         secured =
@@ -63,7 +63,7 @@ class IssuedTokensTest {
                 .expirationTime(Date.from(SOON));
     }
 
-    private static int answerTo(JWTClaimsSet.Builder claims, ECKey signer) throws Exception {
+    private static int responseTo(JWTClaimsSet.Builder claims, ECKey signer) throws Exception {
         var token =
                 new SignedJWT(
                         new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("one").build(),
@@ -74,16 +74,16 @@ class IssuedTokensTest {
 
     @Test
     void theTokenNamesTheUser() throws Exception {
-        assertThat(answerTo(claims(), key)).isEqualTo(200);
+        assertThat(responseTo(claims(), key)).isEqualTo(200);
     }
 
     @Test
     void aTokenWithUnexpectedClaimsIsRejected() throws Exception {
-        assertThat(answerTo(claims().issuer("https://other.example.com"), key)).isEqualTo(401);
-        assertThat(answerTo(claims().audience("somebody"), key)).isEqualTo(401);
-        assertThat(answerTo(claims().claim("login", null), key)).isEqualTo(401);
-        assertThat(answerTo(claims().expirationTime(null), key)).isEqualTo(401);
-        assertThat(answerTo(claims().expirationTime(Date.from(SOON.minusSeconds(6_000))), key))
+        assertThat(responseTo(claims().issuer("https://other.example.com"), key)).isEqualTo(401);
+        assertThat(responseTo(claims().audience("somebody"), key)).isEqualTo(401);
+        assertThat(responseTo(claims().claim("login", null), key)).isEqualTo(401);
+        assertThat(responseTo(claims().expirationTime(null), key)).isEqualTo(401);
+        assertThat(responseTo(claims().expirationTime(Date.from(SOON.minusSeconds(6_000))), key))
                 .isEqualTo(401);
     }
 
@@ -91,6 +91,6 @@ class IssuedTokensTest {
     void aTokenOfAnotherKeyIsRejected() throws Exception {
         ECKey other = new ECKeyGenerator(Curve.P_256).keyID("one").generate();
 
-        assertThat(answerTo(claims(), other)).isEqualTo(401);
+        assertThat(responseTo(claims(), other)).isEqualTo(401);
     }
 }

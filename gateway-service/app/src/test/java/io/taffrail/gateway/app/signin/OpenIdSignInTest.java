@@ -44,18 +44,18 @@ class OpenIdSignInTest {
     private static SecuredGateway secured;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
+    static void start(@TempDir Path directory) throws Exception {
         key = new RSAKeyGenerator(2048).keyID("one").generate();
         provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         issuer = "http://localhost:" + provider.getAddress().getPort();
-        answer(
+        respond(
                 "/.well-known/openid-configuration",
                 """
                 {"issuer":"%1$s","authorization_endpoint":"%1$s/authorize","token_endpoint":"%1$s/token",
                  "jwks_uri":"%1$s/keys","subject_types_supported":["public"]}
                 """
                         .formatted(issuer));
-        answer("/keys", new JWKSet(key.toPublicJWK()).toString());
+        respond("/keys", new JWKSet(key.toPublicJWK()).toString());
         provider.createContext(
                 "/token",
                 exchange -> {
@@ -66,7 +66,7 @@ class OpenIdSignInTest {
                     exchange.close();
                 });
         provider.start();
-        Path secret = Files.writeString(folder.resolve("secret"), "of the client");
+        Path secret = Files.writeString(directory.resolve("secret"), "of the client");
         String settings = "taffrail.gateway.sign-in.open-id-";
         secured =
                 SecuredGateway.start(
@@ -87,7 +87,7 @@ class OpenIdSignInTest {
         provider.stop(0);
     }
 
-    private static void answer(String path, String body) {
+    private static void respond(String path, String body) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         provider.createContext(
                 path,
@@ -124,8 +124,8 @@ class OpenIdSignInTest {
                 + "\"}";
     }
 
-    private static String cookie(HttpResponse<String> answer, String name) {
-        return answer.headers().allValues("Set-Cookie").stream()
+    private static String cookie(HttpResponse<String> response, String name) {
+        return response.headers().allValues("Set-Cookie").stream()
                 .filter(cookie -> cookie.startsWith(name + "=") && !cookie.startsWith(name + "=;"))
                 .map(cookie -> cookie.substring(0, cookie.indexOf(';')))
                 .findFirst()
@@ -136,14 +136,14 @@ class OpenIdSignInTest {
     private record Left(Map<String, String> query, String cookie) {}
 
     private static Left leave() throws Exception {
-        HttpResponse<String> answer = secured.get("/ui/v1/session/openid/provider");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(302);
-        URI there = URI.create(answer.headers().firstValue("Location").orElseThrow());
+        HttpResponse<String> response = secured.get("/ui/v1/session/openid/provider");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(302);
+        URI there = URI.create(response.headers().firstValue("Location").orElseThrow());
         assertThat(there.toString()).startsWith(issuer + "/authorize");
         Map<String, String> query =
                 UriComponentsBuilder.fromUri(there).build().getQueryParams().toSingleValueMap();
         NONCE.set(query.get("nonce"));
-        return new Left(query, cookie(answer, "taffrail-openid"));
+        return new Left(query, cookie(response, "taffrail-openid"));
     }
 
     @Test
@@ -202,10 +202,10 @@ class OpenIdSignInTest {
 
     @Test
     void aCallbackWithoutAPriorRedirectGoesToTheSignInPage() throws Exception {
-        HttpResponse<String> answer = secured.get("/ui/v1/session/code/provider?code=c&state=x");
+        HttpResponse<String> response = secured.get("/ui/v1/session/code/provider?code=c&state=x");
 
-        assertThat(answer.headers().firstValue("Location")).hasValue("../../../?sign-in=refused");
-        assertThat(answer.headers().firstValue("Set-Cookie").orElse(""))
+        assertThat(response.headers().firstValue("Location")).hasValue("../../../?sign-in=refused");
+        assertThat(response.headers().firstValue("Set-Cookie").orElse(""))
                 .doesNotContain("taffrail-session");
     }
 }

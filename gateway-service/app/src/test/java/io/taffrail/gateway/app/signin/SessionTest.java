@@ -21,8 +21,8 @@ class SessionTest {
     private static SecuredGateway two;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        Path secret = Files.writeString(folder.resolve("secret"), "known to all nodes");
+    static void start(@TempDir Path directory) throws Exception {
+        Path secret = Files.writeString(directory.resolve("secret"), "known to all nodes");
         Map<String, Object> shared =
                 Map.of("taffrail.security.node-secret-file", secret.toString());
         one = SecuredGateway.start(shared);
@@ -46,17 +46,17 @@ class SessionTest {
     }
 
     /** The cookie as a browser sends it back. */
-    private static String cookie(HttpResponse<String> answer) {
-        String set = answer.headers().firstValue("Set-Cookie").orElseThrow();
+    private static String cookie(HttpResponse<String> response) {
+        String set = response.headers().firstValue("Set-Cookie").orElseThrow();
         return set.substring(0, set.indexOf(';'));
     }
 
     @Test
     void theCookieIsHttpOnlyAndSameSite() throws Exception {
-        HttpResponse<String> answer = signIn("root", "toor");
+        HttpResponse<String> response = signIn("root", "toor");
 
-        assertThat(answer.statusCode()).isEqualTo(204);
-        assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow())
+        assertThat(response.statusCode()).isEqualTo(204);
+        assertThat(response.headers().firstValue("Set-Cookie").orElseThrow())
                 .contains("HttpOnly", "SameSite=Strict", "Path=/", "Max-Age=43200")
                 .doesNotContain("toor");
     }
@@ -84,11 +84,11 @@ class SessionTest {
 
     @Test
     void aWrongPasswordOpensNoSession() throws Exception {
-        HttpResponse<String> answer = signIn("root", "wrong");
+        HttpResponse<String> response = signIn("root", "wrong");
 
-        assertThat(answer.statusCode()).isEqualTo(401);
-        assertThat(answer.headers().firstValue("Set-Cookie")).isEmpty();
-        assertThat(answer.headers().allValues("WWW-Authenticate"))
+        assertThat(response.statusCode()).isEqualTo(401);
+        assertThat(response.headers().firstValue("Set-Cookie")).isEmpty();
+        assertThat(response.headers().allValues("WWW-Authenticate"))
                 .as("a browser would open a window of its own")
                 .noneMatch(offer -> offer.startsWith("Basic"));
     }
@@ -108,10 +108,10 @@ class SessionTest {
     void signingOutClearsTheCookie() throws Exception {
         String cookie = cookie(signIn("root", "toor"));
 
-        HttpResponse<String> answer = one.send("DELETE", SESSION, "", "Cookie", cookie);
+        HttpResponse<String> response = one.send("DELETE", SESSION, "", "Cookie", cookie);
 
-        assertThat(answer.statusCode()).isEqualTo(204);
-        assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow())
+        assertThat(response.statusCode()).isEqualTo(204);
+        assertThat(response.headers().firstValue("Set-Cookie").orElseThrow())
                 .startsWith("taffrail-session=;")
                 .contains("Max-Age=0");
     }
@@ -134,10 +134,10 @@ class SessionTest {
                             "POST", SESSION, "username=root&password=toor", "Content-Type", FORM);
             String cookie = cookie(signedIn);
 
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     shared.get("/topics", "Cookie", cookie, "Origin", "https://app.example.com");
 
-            assertThat(answer.statusCode()).isEqualTo(401);
+            assertThat(response.statusCode()).isEqualTo(401);
             assertThat(shared.get("/topics", "Cookie", cookie).statusCode()).isEqualTo(200);
         }
     }

@@ -3,7 +3,7 @@ package io.taffrail.gateway.rest.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.ws.SocketProbe;
 import io.taffrail.protocol.records.BatchHeader;
@@ -64,7 +64,7 @@ class CompressedBacklogTest {
             writer.append(1000, null, value, List.of());
         }
         gateway.cluster()
-                .produce(new TopicPartition(topic, 0), writer.build(), Acks.ALL, 1000)
+                .produce(new TopicPartition(topic, 0), writer.build(), ProduceAcks.ALL, 1000)
                 .join();
     }
 
@@ -146,7 +146,7 @@ class CompressedBacklogTest {
         while (!offsets.contains(COUNT - 1L)) {
             ByteBuffer frame = probe.hearBinary();
             int at = 5 + frame.getShort(3) + 4;
-            for (; header.wrapIfWhole(frame, at); at += header.sizeInBytes()) {
+            for (; header.wrapIfComplete(frame, at); at += header.sizeInBytes()) {
                 offsets.add(header.baseOffset());
             }
         }

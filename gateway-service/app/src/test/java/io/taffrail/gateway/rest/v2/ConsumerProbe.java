@@ -57,9 +57,9 @@ final class ConsumerProbe {
 
     /** Creates an instance and returns its path. */
     String consumer(String group, String settings) throws IOException, InterruptedException {
-        var answer = post("/consumers/" + group, settings);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return URI.create(JsonPath.read(answer.body(), "$.base_uri")).getPath();
+        var response = post("/consumers/" + group, settings);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return URI.create(JsonPath.read(response.body(), "$.base_uri")).getPath();
     }
 
     /** Creates an instance that reads a topic from its start as a member of the group. */
@@ -71,15 +71,15 @@ final class ConsumerProbe {
                         "{\"format\":\"json\",\"auto.offset.reset\":\"earliest\","
                                 + settings
                                 + "}");
-        var answer = post(path + "/subscription", "{\"topics\":[\"" + topic + "\"]}");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+        var response = post(path + "/subscription", "{\"topics\":[\"" + topic + "\"]}");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
         return path;
     }
 
     void produce(String topic, String... values) throws IOException, InterruptedException {
         for (String value : values) {
-            var answer = post("/topics/" + topic + "/records", value);
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+            var response = post("/topics/" + topic + "/records", value);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         }
     }
 
@@ -97,13 +97,13 @@ final class ConsumerProbe {
         }
     }
 
-    static List<Object> values(HttpResponse<String> answer) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return JsonPath.read(answer.body(), "$[*].value");
+    static List<Object> values(HttpResponse<String> response) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JsonPath.read(response.body(), "$[*].value");
     }
 
-    static int errorCode(HttpResponse<String> answer) {
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue(V2);
-        return JsonPath.read(answer.body(), "$.error_code");
+    static int errorCode(HttpResponse<String> response) {
+        assertThat(response.headers().firstValue("Content-Type")).hasValue(V2);
+        return JsonPath.read(response.body(), "$.error_code");
     }
 }

@@ -49,11 +49,11 @@ class ConsumersTest {
         http.produce("first", "1", "{\"a\":2}", "\"three\"");
         String path = http.subscribed("first-group", "first", "\"name\":\"c1\"");
         assertThat(path).isEqualTo("/consumers/first-group/instances/c1");
-        var answer = http.ask("GET", path + "/records?timeout=10000", "", "Accept", JSON_V2);
-        assertThat(values(answer)).hasSize(3);
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue(JSON_V2);
-        assertThat(answer.headers().firstValue("Kafka-Batch")).hasValue("1");
-        assertThat(answer.body()).contains("\"timestamp\":").contains("\"headers\":{");
+        var response = http.ask("GET", path + "/records?timeout=10000", "", "Accept", JSON_V2);
+        assertThat(values(response)).hasSize(3);
+        assertThat(response.headers().firstValue("Content-Type")).hasValue(JSON_V2);
+        assertThat(response.headers().firstValue("Kafka-Batch")).hasValue("1");
+        assertThat(response.body()).contains("\"timestamp\":").contains("\"headers\":{");
         assertThat(values(http.get(path + "/records?timeout=0"))).isEmpty();
     }
 
@@ -156,18 +156,18 @@ class ConsumersTest {
         String path =
                 http.subscribed("committing-group", "committing", "\"auto.commit.enable\":false");
         assertThat(values(http.get(path + "/records?timeout=10000"))).hasSize(3);
-        var answer =
+        var response =
                 http.post(
                         path + "/offsets",
                         "{\"offsets\":[{\"topic\":\"committing\",\"partition\":0,\"offset\":0,"
                                 + "\"metadata\":null}]}");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body()).startsWith("[");
-        String asked = "{\"partitions\":[{\"topic\":\"committing\",\"partition\":0}]}";
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).startsWith("[");
+        String requested = "{\"partitions\":[{\"topic\":\"committing\",\"partition\":0}]}";
         String committed =
                 "{\"offsets\":[{\"topic\":\"committing\",\"partition\":0,\"offset\":1,"
                         + "\"metadata\":\"\"}]}";
-        assertThat(http.ask("GET", path + "/offsets", asked).body()).isEqualTo(committed);
+        assertThat(http.ask("GET", path + "/offsets", requested).body()).isEqualTo(committed);
         assertThat(http.get(path + "/offsets?partition=committing:0").body()).isEqualTo(committed);
         http.post(
                 path + "/offsets",
@@ -220,9 +220,9 @@ class ConsumersTest {
         gateway.cluster().addTopic("mixed", 1);
         http.produce("mixed", "{\"a\":1}", "no json", "2");
         String path = http.subscribed("mixed-group", "mixed", "\"name\":\"c\"");
-        var answer = http.get(path + "/records?timeout=10000");
-        assertThat(values(answer)).hasSize(3);
-        assertThat(answer.body())
+        var response = http.get(path + "/records?timeout=10000");
+        assertThat(values(response)).hasSize(3);
+        assertThat(response.body())
                 .contains("\"value\":{\"base64\":\"bm8ganNvbg==\"}")
                 .contains("\"decode_error\":");
     }
@@ -245,9 +245,10 @@ class ConsumersTest {
                     path + "/assignments",
                     "{\"partitions\":[{\"topic\":\"formats\",\"partition\":0}]}");
             String mediaType = "application/vnd.kafka." + expected[0] + ".v2+json";
-            var answer = http.ask("GET", path + "/records?timeout=10000", "", "Accept", mediaType);
-            assertThat(answer.body()).contains(expected[1]);
-            assertThat(answer.headers().firstValue("Content-Type")).hasValue(mediaType);
+            var response =
+                    http.ask("GET", path + "/records?timeout=10000", "", "Accept", mediaType);
+            assertThat(response.body()).contains(expected[1]);
+            assertThat(response.headers().firstValue("Content-Type")).hasValue(mediaType);
         }
     }
 

@@ -77,8 +77,8 @@ class OtherGatewayTest {
         assertThat(values(records)).containsExactly(1, 2);
         assertThat(records.headers().firstValue("Kafka-Batch")).hasValue("1");
         assertThat(atTwo.post(path + "/offsets", "").statusCode()).isEqualTo(200);
-        String asked = "{\"partitions\":[{\"topic\":\"found\",\"partition\":0}]}";
-        assertThat(atTwo.ask("GET", path + "/offsets", asked).body()).contains("\"offset\":2");
+        String requested = "{\"partitions\":[{\"topic\":\"found\",\"partition\":0}]}";
+        assertThat(atTwo.ask("GET", path + "/offsets", requested).body()).contains("\"offset\":2");
         assertThat(atTwo.ask("DELETE", path, "").statusCode()).isEqualTo(204);
         var gone = atTwo.get(path + "/records");
         assertThat(gone.statusCode()).isEqualTo(404);
@@ -88,17 +88,17 @@ class OtherGatewayTest {
     @Test
     void anErrorOfTheOtherGatewayIsForwardedUnchanged() throws Exception {
         String path = atOne.consumer("refused", "{\"name\":\"c\"}");
-        var answer = atTwo.get(path + "/records");
-        assertThat(answer.statusCode()).isEqualTo(409);
-        assertThat(errorCode(answer)).isEqualTo(40903);
+        var response = atTwo.get(path + "/records");
+        assertThat(response.statusCode()).isEqualTo(409);
+        assertThat(errorCode(response)).isEqualTo(40903);
     }
 
     @Test
     void aNameIsUniqueAcrossGateways() throws Exception {
         atOne.consumer("everywhere", "{\"name\":\"mine\"}");
-        var answer = atTwo.post("/consumers/everywhere", "{\"name\":\"mine\"}");
-        assertThat(answer.statusCode()).isEqualTo(409);
-        assertThat(errorCode(answer)).isEqualTo(40902);
+        var response = atTwo.post("/consumers/everywhere", "{\"name\":\"mine\"}");
+        assertThat(response.statusCode()).isEqualTo(409);
+        assertThat(errorCode(response)).isEqualTo(40902);
     }
 
     @Test
@@ -110,16 +110,16 @@ class OtherGatewayTest {
                 closedPort = free.getLocalPort();
             }
             register(third, 1003, closedPort);
-            var answer = new ConsumerProbe(third).get("/consumers/g/instances/c/records");
-            assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
-            assertThat(answer.body()).contains("gateway 1003");
+            var response = new ConsumerProbe(third).get("/consumers/g/instances/c/records");
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
+            assertThat(response.body()).contains("gateway 1003");
         }
     }
 
     @Test
     void anInstancesUrlUsesTheLoadBalancersAddress() throws Exception {
-        var answer =
+        var response =
                 atOne.ask(
                         "POST",
                         "/consumers/a%20b",
@@ -128,7 +128,7 @@ class OtherGatewayTest {
                         "https",
                         "X-Forwarded-Host",
                         "kafka.example.com");
-        String uri = JsonPath.read(answer.body(), "$.base_uri");
+        String uri = JsonPath.read(response.body(), "$.base_uri");
         assertThat(uri).isEqualTo("https://kafka.example.com/consumers/a%20b/instances/c%20d");
     }
 

@@ -78,9 +78,9 @@ class AdministrationTest {
 
     @Test
     void anotherClusterIsNotFound() throws Exception {
-        HttpResponse<String> answer = get("/v3/clusters/other/topics");
-        assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(answer.body())
+        HttpResponse<String> response = get("/v3/clusters/other/topics");
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.body())
                 .contains("\"error_code\":404")
                 .contains("other")
                 .contains("memory-cluster-id");
@@ -167,16 +167,16 @@ class AdministrationTest {
     @Test
     void aDuplicateTopicIsRejectedAsInConfluentsApi() throws Exception {
         gateway.cluster().addTopic("twice", 1);
-        HttpResponse<String> answer = post(CLUSTER + "/topics", "{\"topic_name\":\"twice\"}");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("\"error_code\":40002").contains("twice");
+        HttpResponse<String> response = post(CLUSTER + "/topics", "{\"topic_name\":\"twice\"}");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("\"error_code\":40002").contains("twice");
     }
 
     @Test
     void aDryRunCreatesNothing() throws Exception {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 post(CLUSTER + "/topics", "{\"topic_name\":\"dry\",\"validate_only\":true}");
-        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(response.statusCode()).isEqualTo(200);
         assertThat(get(CLUSTER + "/topics/dry").statusCode()).isEqualTo(404);
     }
 
@@ -202,7 +202,7 @@ class AdministrationTest {
     void severalSettingsAreAlteredTogether() throws Exception {
         gateway.cluster().addTopic("altered", 1);
         String path = CLUSTER + "/topics/altered/configs";
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 post(
                         path + ":alter",
                         """
@@ -210,7 +210,7 @@ class AdministrationTest {
                                  {"name":"segment.bytes","value":"2000000","operation":"SET"},
                                  {"name":"retention.ms","operation":"DELETE"}]}\
                         """);
-        assertThat(answer.statusCode()).isEqualTo(204);
+        assertThat(response.statusCode()).isEqualTo(204);
         assertThat(get(path + "/segment.bytes").body()).contains("\"value\":\"2000000\"");
         assertThat(get(path + "/retention.ms").body()).contains("\"is_default\":true");
         assertThat(get(CLUSTER + "/topics/-/configs").body()).contains("altered");
@@ -303,12 +303,12 @@ class AdministrationTest {
             })
     void replicasArePlacedByAnObjectOrAList(String assignments, int status, String expected)
             throws Exception {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 post(
                         CLUSTER + "/topics",
                         "{\"topic_name\":\"placed\",\"replicas_assignments\":" + assignments + "}");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-        assertThat(answer.body()).contains(expected);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(response.body()).contains(expected);
         send("DELETE", CLUSTER + "/topics/placed", "");
     }
 
@@ -342,9 +342,9 @@ class AdministrationTest {
             })
     void anInvalidRequestIsExplainedAndChangesNothing(String body, int status, String message)
             throws Exception {
-        HttpResponse<String> answer = post(CLUSTER + "/topics", body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-        assertThat(answer.body()).contains(message).doesNotContain("io.taffrail", "java.");
+        HttpResponse<String> response = post(CLUSTER + "/topics", body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(response.body()).contains(message).doesNotContain("io.taffrail", "java.");
         assertThat(get(CLUSTER + "/topics/x").statusCode()).isEqualTo(404);
     }
 
@@ -356,9 +356,9 @@ class AdministrationTest {
 
     @Test
     void invalidJsonIsRejectedInTheV3Format() throws Exception {
-        HttpResponse<String> answer = post(CLUSTER + "/topics", "{\"topic_name\":");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("\"error_code\":400").doesNotContain("Exception");
+        HttpResponse<String> response = post(CLUSTER + "/topics", "{\"topic_name\":");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("\"error_code\":400").doesNotContain("Exception");
         HttpResponse<String> unnamed = post(CLUSTER + "/topics", "{}");
         assertThat(unnamed.body()).contains("topic_name is required");
     }
@@ -369,11 +369,11 @@ class AdministrationTest {
                 HttpRequest.newBuilder(gateway.uri(CLUSTER + "/topics/nowhere"))
                         .header("Accept", "application/json, application/problem+json")
                         .build();
-        HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
-        assertThat(answer.headers().firstValue("Content-Type"))
+        HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+        assertThat(response.headers().firstValue("Content-Type"))
                 .hasValueSatisfying(
                         type -> assertThat(type).startsWith("application/problem+json"));
-        assertThat(answer.body()).contains("\"title\":").contains("\"error_code\":40403");
+        assertThat(response.body()).contains("\"title\":").contains("\"error_code\":40403");
     }
 
     @Test

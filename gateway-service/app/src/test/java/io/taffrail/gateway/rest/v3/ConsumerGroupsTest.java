@@ -173,8 +173,8 @@ class ConsumerGroupsTest {
         gatewayListensOn(9093);
         assertThat(coordinator()).endsWith("/brokers/1000");
         for (String path : List.of("", "/configs", "/partition-replicas")) {
-            var answer = get(URI.create(coordinator()).getPath() + path);
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+            var response = get(URI.create(coordinator()).getPath() + path);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         }
     }
 

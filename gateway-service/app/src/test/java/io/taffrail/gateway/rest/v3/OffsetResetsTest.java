@@ -41,9 +41,9 @@ class OffsetResetsTest {
     @Test
     void aDryRunReportsTheChangesAndAppliesNone() throws Exception {
         group("dry", 3);
-        var answer = reset("dry", "?dry_run=true", "{\"to\":\"earliest\"}");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(answer.body())
+        var response = reset("dry", "?dry_run=true", "{\"to\":\"earliest\"}");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body())
                 .contains("\"kind\":\"KafkaConsumerGroupOffsetReset\"")
                 .contains("consumer-group=dry/offsets")
                 .contains("\"dry_run\":true,\"total_lag_before\":2,\"total_lag_after\":5,")
@@ -74,9 +74,9 @@ class OffsetResetsTest {
     }
 
     private static void assertMovedTo(String body, long offset) throws Exception {
-        var answer = reset("forms", "", body);
-        assertThat(answer.statusCode()).as(body + " " + answer.body()).isEqualTo(200);
-        assertThat(answer.body()).as(body).contains("\"after\":" + offset + ",");
+        var response = reset("forms", "", body);
+        assertThat(response.statusCode()).as(body + " " + response.body()).isEqualTo(200);
+        assertThat(response.body()).as(body).contains("\"after\":" + offset + ",");
         assertThat(committed("forms")).as(body).containsEntry(partition("forms", 0), offset);
     }
 
@@ -86,7 +86,7 @@ class OffsetResetsTest {
         assertThat(reset("fresh", "", "{\"to\":\"earliest\",\"topics\":[\"fresh\"]}").body())
                 .contains("\"partition_id\":1,\"before\":null,\"after\":0,");
         assertThat(committed("fresh")).hasSize(2);
-        gateway.groups().forget("fresh", List.of(partition("fresh", 1)));
+        gateway.groups().deleteOffsets("fresh", List.of(partition("fresh", 1)));
         var named =
                 reset(
                         "fresh",
@@ -115,9 +115,9 @@ class OffsetResetsTest {
     void aGroupWithMembersIsNotReset() throws Exception {
         group("active", 3);
         join("active");
-        var refused = reset("active", "", "{\"to\":\"earliest\"}");
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body())
+        var rejected = reset("active", "", "{\"to\":\"earliest\"}");
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(rejected.body())
                 .contains("\"error_code\":409")
                 .contains("Group active is active. Stop its 1 consumer (client-m1) and retry.");
         assertThat(reset("active", "?dry_run=true", "{\"to\":\"earliest\"}").statusCode())
@@ -137,10 +137,10 @@ class OffsetResetsTest {
                         .header("Accept", "application/json, application/problem+json")
                         .POST(BodyPublishers.ofString("{\"to\":\"earliest\"}"))
                         .build();
-        var refused = client.send(request, BodyHandlers.ofString());
-        assertThat(refused.headers().firstValue("Content-Type"))
+        var rejected = client.send(request, BodyHandlers.ofString());
+        assertThat(rejected.headers().firstValue("Content-Type"))
                 .hasValue("application/problem+json");
-        assertThat(refused.body()).contains("\"status\":409", "Stop its 1 consumer (client-m1)");
+        assertThat(rejected.body()).contains("\"status\":409", "Stop its 1 consumer (client-m1)");
     }
 
     @Test

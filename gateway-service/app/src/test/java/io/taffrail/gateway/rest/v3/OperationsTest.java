@@ -73,7 +73,7 @@ class OperationsTest {
     void severalReassignmentsHaveIndependentResults() throws Exception {
         gateway.cluster().addTopic("many", 2);
 
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 send(
                         "POST",
                         CLUSTER + "/topics/-/partitions/-/reassignment",
@@ -82,8 +82,8 @@ class OperationsTest {
                                  {"topic_name":"nowhere","partition_id":0,"replicas":[1]}]}\
                         """);
 
-        assertThat(answer.statusCode()).isEqualTo(207);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(207);
+        assertThat(response.body())
                 .contains("\"topic_name\":\"many\",\"partition_id\":1,\"error_code\":200")
                 .contains("\"topic_name\":\"nowhere\",\"partition_id\":0,\"error_code\":40403");
         assertThat(gateway.cluster().image().partition("many", 1).addingReplicas())
@@ -121,7 +121,7 @@ class OperationsTest {
                                 second.withLeader(2, List.of(1, 2), List.of()),
                                 ChangeReason.LEADER_FENCED));
 
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 send(
                         "POST",
                         CLUSTER + "/leader-elections",
@@ -131,8 +131,8 @@ class OperationsTest {
                           {"topic_name":"led","partition_id":1}]}\
                         """);
 
-        assertThat(answer.statusCode()).isEqualTo(207);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(207);
+        assertThat(response.body())
                 .contains("\"partition_id\":0,\"error_code\":409,\"message\":\"it leads already\"")
                 .contains("\"partition_id\":1,\"error_code\":200");
         assertThat(gateway.cluster().image().partition("led", 1).leader()).isEqualTo(1);
@@ -245,9 +245,9 @@ class OperationsTest {
     @Test
     void aclRequestsAreRejectedWithoutAnAuthorizerAsInKafka() throws Exception {
         for (String method : List.of("GET", "POST", "DELETE")) {
-            HttpResponse<String> answer = send(method, CLUSTER + "/acls", "");
-            assertThat(answer.statusCode()).as(method).isEqualTo(400);
-            assertThat(answer.body()).contains("\"error_code\":40002").contains("No authorizer");
+            HttpResponse<String> response = send(method, CLUSTER + "/acls", "");
+            assertThat(response.statusCode()).as(method).isEqualTo(400);
+            assertThat(response.body()).contains("\"error_code\":40002").contains("No authorizer");
         }
         assertThat(send("POST", CLUSTER + "/acls:batch", "{}").statusCode()).isEqualTo(400);
     }
@@ -269,7 +269,7 @@ class OperationsTest {
         assertThat(send("POST", path + ":alter", checked).statusCode()).isEqualTo(204);
         assertThat(send("GET", path, "").body()).doesNotContain("\"777\"");
 
-        gateway.cluster().refuseNextChange(ErrorCode.INVALID_CONFIG);
+        gateway.cluster().rejectNextChange(ErrorCode.INVALID_CONFIG);
         HttpResponse<String> some =
                 send("POST", path + ":alter", change.formatted("retention.ms", "several-2", false));
         assertThat(some.statusCode()).isEqualTo(207);

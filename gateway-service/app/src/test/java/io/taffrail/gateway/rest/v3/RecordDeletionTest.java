@@ -41,9 +41,9 @@ class RecordDeletionTest {
     @Test
     void aDryRunCountsTheRecordsAndDeletesNone() throws Exception {
         topic("counted");
-        var answer = delete("counted", "?dry_run=true", "{\"before\":\"latest\"}");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(answer.body())
+        var response = delete("counted", "?dry_run=true", "{\"before\":\"latest\"}");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body())
                 .contains("\"dry_run\":true,\"records_count\":5,")
                 .contains(
                         "{\"partition_id\":0,\"log_start_offset\":0,\"log_end_offset\":5,"
@@ -64,17 +64,17 @@ class RecordDeletionTest {
     }
 
     private static void assertStartsAt(String body, long offset) throws Exception {
-        var answer = delete("shortened", "", body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        var response = delete("shortened", "", body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         assertThat(startOf("shortened")).as(body).contains("\"earliest_offset\":" + offset + ",");
     }
 
     @Test
     void anOffsetBeyondTheEndOfOnePartitionDeletesNothingInAny() throws Exception {
         topic("even");
-        var answer = delete("even", "", "{\"before\":\"3\"}");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("Offset 3 is beyond the end of even-1, which is 0");
+        var response = delete("even", "", "{\"before\":\"3\"}");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("Offset 3 is beyond the end of even-1, which is 0");
         assertThat(startOf("even")).contains("\"earliest_offset\":0");
     }
 
@@ -85,9 +85,9 @@ class RecordDeletionTest {
                 .apply(
                         new ConfigChanged(
                                 ConfigResource.topic("compacted"), "cleanup.policy", "compact"));
-        var answer = delete("compacted", "?dry_run=true", "{\"before\":\"latest\"}");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body())
+        var response = delete("compacted", "?dry_run=true", "{\"before\":\"latest\"}");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
                 .contains("\"error_code\":40002", "because its cleanup.policy is compact");
     }
 

@@ -49,15 +49,15 @@ class RecordsTest {
     @Test
     void aRecordHasAKeyValueHeadersPartitionAndTimestamp() throws Exception {
         gateway.cluster().addTopic("one", 2);
-        var answer =
+        var response =
                 post(
                         "one/records",
                         "{\"partition_id\":1,\"timestamp\":\"2026-11-20T10:00:00.123Z\","
                                 + "\"headers\":[{\"name\":\"h\",\"value\":\"dg==\"}],"
                                 + "\"key\":{\"type\":\"STRING\",\"data\":\"k1\"},"
                                 + "\"value\":{\"type\":\"JSON\",\"data\":{\"a\": 1.0}}}");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body())
                 .isEqualTo(
                         "{"
                                 + AT
@@ -72,7 +72,7 @@ class RecordsTest {
     @Test
     void recordsMayBeSeparatedByAnyWhitespaceOrNone() throws Exception {
         gateway.cluster().addTopic("many", 1);
-        var answer =
+        var response =
                 post(
                         "many/records",
                         value("BINARY", "\"/wA=\"")
@@ -80,7 +80,7 @@ class RecordsTest {
                                 + "\n\n "
                                 + "{\"key\":null,\"value\":null}"
                                 + "{\"value\":{\"type\":\"BINARY\",\"data\":null}}");
-        assertThat(answer.body().split("\r\n")).hasSize(4).allMatch(each -> each.contains(AT));
+        assertThat(response.body().split("\r\n")).hasSize(4).allMatch(each -> each.contains(AT));
         assertThat(records("many"))
                 .contains(
                         "\"value\":{\"base64\":\"/wA=\"}",
@@ -91,7 +91,7 @@ class RecordsTest {
     @Test
     void anInvalidRecordIsReportedInOrder() throws Exception {
         gateway.cluster().addTopic("turns", 1);
-        var answer =
+        var response =
                 post(
                         "turns/records",
                         value("STRING", "\"a\"")
@@ -100,8 +100,8 @@ class RecordsTest {
                                 + "{\"value\":{\"data\":1}}"
                                 + "{\"partition_id\":7,\"value\":null}"
                                 + value("STRING", "\"b\""));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body().split("\r\n"))
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body().split("\r\n"))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("\"offset\":0"),
                         second ->
@@ -135,7 +135,7 @@ class RecordsTest {
     @Test
     void aMalformedRecordIs400AndTheStreamContinues() throws Exception {
         gateway.cluster().addTopic("shapes", 1);
-        var answer =
+        var response =
                 post(
                         "shapes/records",
                         "{\"records\":[{\"value\":1}]}"
@@ -144,7 +144,7 @@ class RecordsTest {
                                 + value("BINARY", "\"fooba\"")
                                 + "{\"value\":null,\"headers\":[{\"name\":\"h\",\"val\":\"dg==\"}]}"
                                 + "{\"value\":{\"type\":\"JSON\",\"data\":1},\"note\":\"kept\"}");
-        assertThat(answer.body().split("\r\n"))
+        assertThat(response.body().split("\r\n"))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("\"error_code\":400", "field: records"),
                         second -> assertThat(second).contains("\"error_code\":400", "valeu"),
@@ -169,7 +169,7 @@ class RecordsTest {
     void reportsComeBackWhileTheBodyIsOpen() throws Exception {
         gateway.cluster().addTopic("open", 1);
         try (var connection = new Socket("localhost", gateway.port());
-                var answer =
+                var response =
                         new BufferedReader(
                                 new InputStreamReader(
                                         connection.getInputStream(), StandardCharsets.UTF_8))) {
@@ -184,9 +184,9 @@ class RecordsTest {
             for (int i = 0; i < 3; i++) {
                 String record = value("JSON", "" + i);
                 send(connection, Integer.toHexString(record.length()) + "\r\n" + record + "\r\n");
-                String line = answer.readLine();
+                String line = response.readLine();
                 while (!line.startsWith("{")) {
-                    line = answer.readLine();
+                    line = response.readLine();
                 }
                 assertThat(line).contains("\"offset\":" + i + ",");
             }
@@ -202,15 +202,15 @@ class RecordsTest {
     @Test
     void aBatchReportsEachEntryByItsId() throws Exception {
         gateway.cluster().addTopic("batch", 1);
-        var answer =
+        var response =
                 post(
                         "batch/records:batch",
                         "{\"entries\":[{\"id\":\"a\",\"value\":{\"type\":\"STRING\",\"data\":\"1\"}},"
                                 + "{\"id\":\"b\",\"value\":{\"type\":\"STRING\",\"data\":1}},"
                                 + "{\"id\":\"c\",\"partition_id\":9},"
                                 + "{\"id\":\"d\",\"value\":{\"type\":\"STRING\",\"data\":\"2\"}}]}");
-        assertThat(answer.statusCode()).isEqualTo(207);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(207);
+        assertThat(response.body())
                 .startsWith("{\"successes\":[{\"id\":\"a\"," + AT + "batch\"")
                 .contains("{\"id\":\"d\"," + AT)
                 .contains(
@@ -236,9 +236,9 @@ class RecordsTest {
                     "1",
                     "{\"id\":\"" + "x".repeat(81) + "\"}"
                 }) {
-            var answer = post("bounds/records:batch", "{\"entries\":[" + entries + "]}");
-            assertThat(answer.statusCode()).as(entries).isEqualTo(422);
-            assertThat(answer.body()).startsWith("{\"error_code\":42208,\"message\":\"");
+            var response = post("bounds/records:batch", "{\"entries\":[" + entries + "]}");
+            assertThat(response.statusCode()).as(entries).isEqualTo(422);
+            assertThat(response.body()).startsWith("{\"error_code\":42208,\"message\":\"");
         }
         assertThat(post("bounds/records:batch", "[]").body()).contains("42208");
         assertThat(records("bounds")).startsWith("{\"records\":[]");

@@ -62,9 +62,9 @@ class TopicDefinitionsTest {
                   {"name":"orders","partitions":3,"settings":{"retention.ms":1000}},
                   {"name":"bills"}]}\
                 """;
-        HttpResponse<String> answer = put("/topic-definitions?dry_run=true", file);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(answer.body())
+        HttpResponse<String> response = put("/topic-definitions?dry_run=true", file);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body())
                 .contains("\"dry_run\":true,\"created_count\":1,\"changed_count\":1")
                 .contains(
                         "{\"topic_name\":\"orders\",\"is_new\":false,\"may_delete_records\":true,"
@@ -81,7 +81,7 @@ class TopicDefinitionsTest {
     @Test
     void nothingIsChangedWhenOnePartIsInvalid() throws Exception {
         gateway.cluster().addTopic("orders", 2);
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 put(
                         "/topic-definitions",
                         """
@@ -89,8 +89,8 @@ class TopicDefinitionsTest {
                           {"name":"bills"},
                           {"name":"orders","partitions":1}]}\
                         """);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
                 .contains("line 3: Topic orders has 2 partitions and cannot be reduced to 1");
         assertThat(get("/topics/bills").statusCode()).isEqualTo(404);
     }

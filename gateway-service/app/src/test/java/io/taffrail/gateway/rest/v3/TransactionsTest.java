@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory.Description;
 import io.taffrail.gateway.link.TransactionalLog;
@@ -57,9 +57,9 @@ class TransactionsTest {
     }
 
     private static <T> T read(String path, String member) throws Exception {
-        var answer = ask("GET", path);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return JsonPath.read(answer.body(), member);
+        var response = ask("GET", path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JsonPath.read(response.body(), member);
     }
 
     /** Opens a transaction that its coordinator tracks, with two records. */
@@ -80,7 +80,7 @@ class TransactionsTest {
                 .produce(
                         partition,
                         TransactionalLog.batch(producer, 0, "one", "two"),
-                        Acks.ALL,
+                        ProduceAcks.ALL,
                         1_000)
                 .join();
     }
@@ -118,9 +118,9 @@ class TransactionsTest {
         assertThat((List<?>) read(CLUSTER + "/topics/known/partitions/-/transactions", "$.data"))
                 .hasSize(2);
 
-        var refused = ask("DELETE", path + "/21");
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body()).contains("its coordinator tracks it as known");
+        var rejected = ask("DELETE", path + "/21");
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(rejected.body()).contains("its coordinator tracks it as known");
         assertThat(ask("DELETE", path + "/22").statusCode()).isEqualTo(204);
         assertThat((List<?>) read(path, "$.data[*].producer_id")).isEqualTo(List.of(21));
         assertThat(ask("DELETE", path + "/22").statusCode()).isEqualTo(404);
@@ -203,9 +203,10 @@ class TransactionsTest {
                 "?older_than=soon | 400 | 10m",
                 "/nobody | 404 | Transactional id nobody does not exist"
             })
-    void invalidInputIsRejectedWithTheRemedy(String rest, int status, String remedy) throws Exception {
-        var answer = ask("GET", TRANSACTIONS + rest);
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.body()).contains(remedy);
+    void invalidInputIsRejectedWithTheRemedy(String rest, int status, String remedy)
+            throws Exception {
+        var response = ask("GET", TRANSACTIONS + rest);
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.body()).contains(remedy);
     }
 }

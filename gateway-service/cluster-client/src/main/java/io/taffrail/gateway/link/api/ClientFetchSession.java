@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +66,7 @@ final class ClientFetchSession {
                 reported.remove(key);
                 removed.computeIfAbsent(
                                 key.topicId(),
-                                topicId -> new ForgottenTopic().setTopicId(Ids.wire(topicId)))
+                                topicId -> new ForgottenTopic().setTopicId(WireIds.wire(topicId)))
                         .partitions()
                         .add(key.partition());
             }
@@ -87,7 +87,7 @@ final class ClientFetchSession {
     }
 
     static FetchTopic topic(UUID topicId) {
-        return new FetchTopic().setTopicId(Ids.wire(topicId));
+        return new FetchTopic().setTopicId(WireIds.wire(topicId));
     }
 
     static FetchPartition partition(Key key, Position position) {
@@ -107,7 +107,7 @@ final class ClientFetchSession {
         Map<Key, PartitionData> results = new HashMap<>();
         for (var topic : response.responses()) {
             for (PartitionData data : topic.partitions()) {
-                var key = new Key(Ids.java(topic.topicId()), data.partitionIndex());
+                var key = new Key(WireIds.java(topic.topicId()), data.partitionIndex());
                 Fetched before =
                         reported.put(
                                 key, WireFetches.fetched(data, ByteBuffer.allocate(0), isolation));
@@ -116,7 +116,7 @@ final class ClientFetchSession {
                         && data.logStartOffset() > before.logStartOffset()) {
                     movedStarts.add(key);
                 }
-                if (Refusals.isError(data.errorCode())
+                if (CallErrors.isError(data.errorCode())
                         || WireFetches.batches(data).hasRemaining()) {
                     results.put(key, data);
                 }

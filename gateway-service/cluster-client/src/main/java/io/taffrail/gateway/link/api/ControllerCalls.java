@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.concurrent.CompletableFuture;
@@ -28,19 +28,21 @@ final class ControllerCalls {
         return requests.link().nodeEpoch();
     }
 
-    <R extends ApiMessage, T> CompletableFuture<Answer<T>> send(
-            ApiMessage request, Class<R> responseType, Function<R, Answer<T>> read) {
+    <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
+            ApiMessage request, Class<R> responseType, Function<R, CallResult<T>> read) {
         return requests.sendToController(request, TIMEOUT_MS, responseType)
                 .handle((response, failure) ->
                         response == null
-                                ? Refusals.unreachable(failure, "the controller")
+                                ? CallErrors.unreachable(failure, "the controller")
                                 : read.apply(response));
     }
 
     /**
      * @param what names the affected resource, for an error without a message
      */
-    static Answer<Done> done(short code, @Nullable String message, String what) {
-        return Refusals.isError(code) ? Refusals.of(code, message, what) : Answer.of(Done.DONE);
+    static CallResult<Done> done(short code, @Nullable String message, String what) {
+        return CallErrors.isError(code)
+                ? CallErrors.of(code, message, what)
+                : CallResult.of(Done.DONE);
     }
 }

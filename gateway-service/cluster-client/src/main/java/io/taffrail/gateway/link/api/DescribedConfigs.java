@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerSetting;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
@@ -31,14 +31,15 @@ final class DescribedConfigs {
                 .setResources(List.of(broker));
     }
 
-    static Answer<List<BrokerSetting>> read(DescribeConfigsResponseData response, int brokerId) {
+    static CallResult<List<BrokerSetting>> read(
+            DescribeConfigsResponseData response, int brokerId) {
         var result = response.results().getFirst();
-        if (Refusals.isError(result.errorCode())) {
-            return Refusals.of(result.errorCode(), result.errorMessage(), "broker " + brokerId);
+        if (CallErrors.isError(result.errorCode())) {
+            return CallErrors.of(result.errorCode(), result.errorMessage(), "broker " + brokerId);
         }
         Map<String, List<Candidate>> own = new HashMap<>();
         result.configs().forEach(entry -> own.put(entry.name(), ownValues(entry)));
-        return Answer.of(
+        return CallResult.of(
                 result.configs().stream()
                         .map(entry ->
                                 new BrokerSetting(

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -30,23 +30,23 @@ final class Leaders {
     /** The address, topic id and leader epoch for a request to a partition. */
     record Leader(NodeAddress address, UUID topicId, int leaderEpoch) {}
 
-    Answer<Leader> of(TopicPartition key) {
+    CallResult<Leader> of(TopicPartition key) {
         MetadataImage now = image.get();
         TopicImage topic = now.topic(key.topic());
         PartitionImage partition = topic == null ? null : topic.partition(key.partition());
         if (topic == null && now.clusterId().isEmpty()) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.LEADER_NOT_AVAILABLE,
                     "the gateway has no metadata yet, so the leader of " + key + " is not known");
         }
         if (topic == null || partition == null) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "partition " + key + " does not exist");
         }
         NodeImage node = partition.hasLeader() ? now.node(partition.leader()) : null;
         Endpoint endpoint = node == null ? null : Listeners.kafkaEndpoint(node);
         if (endpoint == null) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.LEADER_NOT_AVAILABLE,
                     "partition "
                             + key
@@ -54,7 +54,7 @@ final class Leaders {
                             + partition.replicas()
                             + " are down");
         }
-        return Answer.of(
+        return CallResult.of(
                 new Leader(
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         topic.id(),
@@ -62,22 +62,23 @@ final class Leaders {
     }
 
     /** Applies {@link Read#ofLeader} to the response to a read. */
-    <T> Answer<T> checked(Leader leader, Answer<T> response) {
+    <T> CallResult<T> checked(Leader leader, CallResult<T> response) {
         return Read.ofLeader(response, leader.topicId(), image.get());
     }
 
     /**
      * Groups the partitions by leader.
-     * @param refused receives the errors of partitions that have no leader
+     *
+     * @param rejected receives the errors of partitions that have no leader
      */
     <T> Map<NodeAddress, Map<TopicPartition, Leader>> byNode(
-            Collection<TopicPartition> partitions, Map<TopicPartition, Answer<T>> refused) {
+            Collection<TopicPartition> partitions, Map<TopicPartition, CallResult<T>> rejected) {
         Map<NodeAddress, Map<TopicPartition, Leader>> byNode = new HashMap<>();
         for (TopicPartition partition : new LinkedHashSet<>(partitions)) {
             switch (of(partition)) {
-                case Answer.Refused<Leader> none ->
-                        refused.put(partition, Answer.refused(none.rejected()));
-                case Answer.Given<Leader> given ->
+                case CallResult.Failure<Leader> none ->
+                        rejected.put(partition, CallResult.failure(none.rejected()));
+                case CallResult.Success<Leader> given ->
                         byNode.computeIfAbsent(given.value().address(), _ -> new HashMap<>())
                                 .put(partition, given.value());
             }

@@ -7,9 +7,9 @@ import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
+import io.taffrail.gateway.link.GroupAdmin;
 import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.gateway.link.RecordDeletion;
@@ -55,13 +55,13 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
     private final NodeClient client;
     private final NodeRequests requests;
     private final Supplier<AccessRules> rules;
-    private final ProducerIdBlock producerIds = new ProducerIdBlock();
+    private final FreeProducerIds producerIds = new FreeProducerIds();
     private final WirePartitions partitions;
     private final WireAdmin admin;
     private final WireOperations operations;
     private final List<Consumer<MetadataImage>> listeners = new CopyOnWriteArrayList<>();
     private final WireGroups groups;
-    private final WireGroupDirectory groupDirectory;
+    private final WireGroupAdmin groupDirectory;
     private final BrokerProbe brokerProbe;
     private final TransactionMarkers markers;
     private final TransactionPartitions transactionPartitions;
@@ -81,7 +81,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
         this.rules = rules;
         this.client =
                 new NodeClient(
-                        ClientConfig.named(GatewayLife.clientIdBefore(nodeId))
+                        ClientConfig.named(GatewayIncarnation.unregisteredClientId(nodeId))
                                 .withInFlightMax(IN_FLIGHT_MAX),
                         this::clientId,
                         security,
@@ -91,7 +91,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
         this.admin = new WireAdmin(requests, requests, nodeId, producerIds);
         this.operations = new WireOperations(requests);
         this.groups = new WireGroups(requests);
-        this.groupDirectory = new WireGroupDirectory(requests);
+        this.groupDirectory = new WireGroupAdmin(requests);
         this.markers = new WireMarkers(requests);
         this.transactionPartitions =
                 new TransactionPartitions(client, this::image, FIRST_TRANSACTION_LANE);
@@ -109,8 +109,8 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
     private String clientId() {
         long nodeEpoch = nodeEpoch();
         return nodeEpoch < 0
-                ? GatewayLife.clientIdBefore(nodeId)
-                : new GatewayLife(nodeId, nodeEpoch).clientId();
+                ? GatewayIncarnation.unregisteredClientId(nodeId)
+                : new GatewayIncarnation(nodeId, nodeEpoch).clientId();
     }
 
     /** The epoch of this node's registration; negative before it is registered. */
@@ -163,7 +163,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
         return groups;
     }
 
-    public GroupDirectory groupDirectory() {
+    public GroupAdmin groupDirectory() {
         return groupDirectory;
     }
 
@@ -212,8 +212,8 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
     }
 
     @Override
-    public GroupDirectory groupDirectory(Access user) {
-        return new WireGroupDirectory(requests.of(user));
+    public GroupAdmin groupDirectory(Access user) {
+        return new WireGroupAdmin(requests.of(user));
     }
 
     public TransactionDirectory transactionDirectory() {

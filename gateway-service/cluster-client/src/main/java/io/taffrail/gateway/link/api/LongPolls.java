@@ -1,14 +1,14 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.ClientFetchSession.Key;
 import io.taffrail.gateway.link.api.ClientFetchSession.Position;
 import io.taffrail.gateway.link.api.Leaders.Leader;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.errors.ErrorTable;
 import java.util.ArrayList;
@@ -54,10 +54,10 @@ final class LongPolls {
     /** The broker and the timer. */
     interface Port {
         /** Requests are pipelined on one connection. */
-        CompletableFuture<Answer<FetchResponseData>> send(FetchRequestData request);
+        CompletableFuture<CallResult<FetchResponseData>> send(FetchRequestData request);
 
         /** Fetches that partition alone without waiting, on another connection. */
-        CompletableFuture<Answer<Fetched>> fetchAlone(Poll poll);
+        CompletableFuture<CallResult<Fetched>> fetchAlone(Poll poll);
 
         /** Runs the task after about a millisecond. */
         void linger(Runnable task);
@@ -69,7 +69,7 @@ final class LongPolls {
             long offset,
             int maxBytes,
             long deadlineNs,
-            CompletableFuture<Answer<Fetched>> result) {
+            CompletableFuture<CallResult<Fetched>> result) {
         Key key() {
             return new Key(leader.topicId(), partition.partition());
         }
@@ -184,14 +184,14 @@ final class LongPolls {
             return;
         }
         if (error != null) {
-            fail(polls, new Rejected(error, "the broker rejected a fetch: " + error));
+            fail(polls, new Rejection(error, "the broker rejected a fetch: " + error));
             return;
         }
         Map<Key, PartitionData> results = session.accept(response, isolation);
         boolean isShared =
                 response.responses().stream().mapToInt(topic -> topic.partitions().size()).sum()
                         > 1;
-        Map<Key, Answer<Fetched>> decoded = new HashMap<>();
+        Map<Key, CallResult<Fetched>> decoded = new HashMap<>();
         long nowNs = clock.nanoTime();
         for (Poll poll : polls) {
             Key key = poll.key();
@@ -215,17 +215,17 @@ final class LongPolls {
                 remove(poll);
                 fetchAlone(poll);
             } else if (isDue(poll, nowNs) || (isRequested && session.hasStartMoved(key))) {
-                complete(poll, Answer.of(offsets));
+                complete(poll, CallResult.of(offsets));
             }
         }
     }
 
-    private void fail(List<Poll> polls, Rejected why) {
+    private void fail(List<Poll> polls, Rejection why) {
         session.reset();
-        polls.forEach(poll -> complete(poll, Answer.refused(why)));
+        polls.forEach(poll -> complete(poll, CallResult.failure(why)));
     }
 
-    private void complete(Poll poll, Answer<Fetched> result) {
+    private void complete(Poll poll, CallResult<Fetched> result) {
         remove(poll);
         returning++;
         // Each reader needs its own buffer position.

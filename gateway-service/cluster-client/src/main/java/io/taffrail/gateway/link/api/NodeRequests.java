@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.protocol.access.Guard;
+import io.taffrail.protocol.access.ApiAuthorizer;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.link.ControllerLink;
@@ -64,11 +64,11 @@ final class NodeRequests {
     /** Sends to the active controller, including the user's name. */
     <T extends ApiMessage> CompletableFuture<T> sendToController(
             ApiMessage request, long timeoutMs, Class<T> type) {
-        Access asking = user;
-        if (asking == null) {
+        Access requestingUser = user;
+        if (requestingUser == null) {
             return link.get().send(request, timeoutMs, type);
         }
-        var requester = new Requester(asking.caller(), "");
+        var requester = new Requester(requestingUser.caller(), "");
         return guarded(
                 request,
                 type,
@@ -90,20 +90,20 @@ final class NodeRequests {
 
     /** Whether the request is authorized. Nothing is sent. */
     boolean allows(ApiMessage request) {
-        return user == null || Guard.allows(user, image.get(), request);
+        return user == null || ApiAuthorizer.allows(user, image.get(), request);
     }
 
     /** Handles a request locally, with the same authorization as any other node. */
-    <T extends ApiMessage> CompletableFuture<T> answerHere(
-            ApiMessage request, Class<T> type, Function<ApiMessage, T> answer) {
+    <T extends ApiMessage> CompletableFuture<T> handleLocally(
+            ApiMessage request, Class<T> type, Function<ApiMessage, T> response) {
         return guarded(
-                request, type, rest -> CompletableFuture.completedFuture(answer.apply(rest)));
+                request, type, rest -> CompletableFuture.completedFuture(response.apply(rest)));
     }
 
     private <T extends ApiMessage> CompletableFuture<T> guarded(
             ApiMessage request, Class<T> type, Function<ApiMessage, CompletableFuture<T>> onward) {
         return user == null
                 ? onward.apply(request)
-                : Guard.ask(user, image.get(), request, type, onward);
+                : ApiAuthorizer.send(user, image.get(), request, type, onward);
     }
 }

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.wire.GatewayFetch;
 import io.taffrail.protocol.wire.QueueCommand;
@@ -26,19 +26,20 @@ record QueueAddress(String group, UUID topicId, NodeAddress leader) {
 
     /**
      * Groups the topic's partitions by leader.
+     *
      * @param offline receives the errors of partitions that have no leader
      */
     static Map<QueueAddress, List<Integer>> all(
-            NodeRequests requests, String group, TopicImage topic, Consumer<Rejected> offline) {
+            NodeRequests requests, String group, TopicImage topic, Consumer<Rejection> offline) {
         var leaders = new Leaders(requests::image);
         Map<QueueAddress, List<Integer>> found = new HashMap<>();
         for (PartitionImage each : topic.partitions()) {
             switch (leaders.of(new TopicPartition(topic.name(), each.partition()))) {
-                case Answer.Given<Leaders.Leader>(var leader) -> {
+                case CallResult.Success<Leaders.Leader>(var leader) -> {
                     var address = new QueueAddress(group, topic.id(), leader.address());
                     found.computeIfAbsent(address, _ -> new ArrayList<>()).add(each.partition());
                 }
-                case Answer.Refused<?>(Rejected why) -> offline.accept(why);
+                case CallResult.Failure<?>(Rejection why) -> offline.accept(why);
             }
         }
         return found;
@@ -46,7 +47,7 @@ record QueueAddress(String group, UUID topicId, NodeAddress leader) {
 
     /** A fetch of 0 records. */
     ShareFetchRequestData request(List<Integer> partitions, long token, long lockMs) {
-        var topic = new FetchTopic().setTopicId(Ids.wire(topicId));
+        var topic = new FetchTopic().setTopicId(WireIds.wire(topicId));
         partitions.forEach(
                 each -> topic.partitions().add(new FetchPartition().setPartitionIndex(each)));
         var request =
@@ -59,18 +60,18 @@ record QueueAddress(String group, UUID topicId, NodeAddress leader) {
         return new GatewayFetch(lockMs).addTo(request);
     }
 
-    CompletableFuture<Answer<ShareFetchResponseData>> send(
+    CompletableFuture<CallResult<ShareFetchResponseData>> send(
             NodeRequests requests, int lane, ShareFetchRequestData request) {
         long timeoutMs = (long) request.maxWaitMs() + WireQueueLeaders.TIMEOUT_MS;
         return requests.send(leader, lane, request, timeoutMs, ShareFetchResponseData.class)
                 .handle((response, failure) -> {
                     if (response == null) {
-                        return Refusals.unreachable(failure, "the leader");
+                        return CallErrors.unreachable(failure, "the leader");
                     }
-                    return Refusals.isError(response.errorCode())
-                            ? Refusals.of(
+                    return CallErrors.isError(response.errorCode())
+                            ? CallErrors.of(
                                     response.errorCode(), response.errorMessage(), "receiving")
-                            : Answer.of(response);
+                            : CallResult.of(response);
                 });
     }
 

@@ -27,7 +27,7 @@ final class QueueWatches {
     private record QueueId(String group, UUID topicId) {}
 
     private final NodeRequests requests;
-    private final Map<QueueId, LinkedHashSet<CompletableFuture<Boolean>>> lines = new HashMap<>();
+    private final Map<QueueId, LinkedHashSet<CompletableFuture<Boolean>>> waiters = new HashMap<>();
     private final Set<QueueAddress> watched = new HashSet<>();
 
     /** Each watch needs its own connection. */
@@ -42,7 +42,7 @@ final class QueueWatches {
         var queue = new QueueId(group, topicId);
         var turn = new CompletableFuture<Boolean>();
         synchronized (this) {
-            lines.computeIfAbsent(queue, _ -> new LinkedHashSet<>()).add(turn);
+            waiters.computeIfAbsent(queue, _ -> new LinkedHashSet<>()).add(turn);
         }
         var _ = turn.whenComplete((_, _) -> leave(queue, turn));
         startWatches(queue);
@@ -50,8 +50,8 @@ final class QueueWatches {
     }
 
     private synchronized void leave(QueueId queue, CompletableFuture<Boolean> turn) {
-        lines.computeIfPresent(
-                queue, (_, line) -> line.remove(turn) && line.isEmpty() ? null : line);
+        waiters.computeIfPresent(
+                queue, (_, waiting) -> waiting.remove(turn) && waiting.isEmpty() ? null : waiting);
     }
 
     private void startWatches(QueueId queue) {
@@ -64,7 +64,7 @@ final class QueueWatches {
 
     private synchronized void startWatch(
             QueueId queue, QueueAddress address, List<Integer> partitions) {
-        if (lines.containsKey(queue) && watched.add(address)) {
+        if (waiters.containsKey(queue) && watched.add(address)) {
             int lane = lanes.nextClearBit(0);
             lanes.set(lane);
             Thread.startVirtualThread(() -> watch(queue, address, partitions, lane));
@@ -83,8 +83,8 @@ final class QueueWatches {
         synchronized (this) {
             watched.remove(address);
             lanes.clear(lane);
-            var line = lines.get(queue);
-            first = line == null ? null : line.getFirst();
+            var waiting = waiters.get(queue);
+            first = waiting == null ? null : waiting.getFirst();
         }
         if (first != null) {
             first.complete(true);

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.gateway.link.QueueSession;
 import io.taffrail.gateway.link.Read;
@@ -27,7 +27,7 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
 
     private static final long REDRIVE_RETRY_MS = 1_000;
 
-    Answer<Redriven> run(int lettersMax) {
+    CallResult<Redriven> run(int lettersMax) {
         QueueSession session = letters.open();
         try {
             return session.receive(lettersMax, WorkQueue.REDRIVE_BYTES_MAX, QueueCommand.BY_SETTING)
@@ -37,7 +37,7 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
         }
     }
 
-    private Answer<Redriven> redrive(Received received) {
+    private CallResult<Redriven> redrive(Received received) {
         List<String> done = new ArrayList<>();
         List<Job> own = new ArrayList<>();
         List<Item> items = new ArrayList<>();
@@ -55,7 +55,7 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
                 }
             });
         } catch (CorruptBatchException e) {
-            return Answer.refused(Read.corrupt(e));
+            return CallResult.failure(Read.corrupt(e));
         }
         List<QueueResult> results =
                 leaders.send(QueueCommand.of(group, topic.id(), Action.REDRIVE, items)).join();
@@ -79,13 +79,14 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
         var _ = letters.settle(done, Action.ACCEPT, QueueCommand.BY_SETTING, null).join();
         var _ = letters.settle(postponed, Action.RETURN, REDRIVE_RETRY_MS, null).join();
         int redriven = own.size() - deleted.size() - postponed.size();
-        return Answer.of(
+        return CallResult.of(
                 new Redriven(
                         received.jobs().size(), redriven, deleted, postponed.size(), remaining()));
     }
 
     private @Nullable Long remaining() {
-        if (!(letters.counts().join() instanceof Answer.Given<List<QueueResult>>(var partitions))) {
+        if (!(letters.counts().join()
+                instanceof CallResult.Success<List<QueueResult>>(var partitions))) {
             return null;
         }
         long total = 0;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.AccessAdmin;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessRules;
@@ -63,20 +63,20 @@ final class WireAccess implements AccessAdmin {
     }
 
     /** Rejects ACL requests if there is no authorizer, as every listener does. */
-    private <T> CompletableFuture<Answer<T>> withAuthorizer(
-            Supplier<CompletableFuture<Answer<T>>> question) {
+    private <T> CompletableFuture<CallResult<T>> withAuthorizer(
+            Supplier<CompletableFuture<CallResult<T>>> operation) {
         return rules.get().settings().areAclsOn()
-                ? question.get()
+                ? operation.get()
                 : CompletableFuture.completedFuture(
-                        Answer.refused(
+                        CallResult.failure(
                                 ErrorCode.SECURITY_DISABLED,
                                 "no authorizer is configured, so all operations are allowed: set authorizer.class.name"));
     }
 
     @Override
-    public CompletableFuture<Answer<List<Acl>>> acls(AclFilter filter) {
+    public CompletableFuture<CallResult<List<Acl>>> acls(AclFilter filter) {
         return withAuthorizer(() ->
-                here(
+                handleLocally(
                         AclMessages.describing(filter),
                         DescribeAclsResponseData.class,
                         request ->
@@ -84,16 +84,16 @@ final class WireAccess implements AccessAdmin {
                                         (DescribeAclsRequestData) request,
                                         requests.image().access()),
                         response ->
-                                Refusals.isError(response.errorCode())
-                                        ? Refusals.of(
+                                CallErrors.isError(response.errorCode())
+                                        ? CallErrors.of(
                                                 response.errorCode(),
                                                 response.errorMessage(),
                                                 "the ACLs")
-                                        : Answer.of(AclMessages.acls(response.resources()))));
+                                        : CallResult.of(AclMessages.acls(response.resources()))));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> addAcls(List<Acl> acls) {
+    public CompletableFuture<CallResult<Done>> addAcls(List<Acl> acls) {
         return withAuthorizer(() ->
                 controller.send(
                         new CreateAclsRequestData()
@@ -101,17 +101,17 @@ final class WireAccess implements AccessAdmin {
                         CreateAclsResponseData.class,
                         response -> {
                             for (var result : response.results()) {
-                                if (Refusals.isError(result.errorCode())) {
-                                    return Refusals.of(
+                                if (CallErrors.isError(result.errorCode())) {
+                                    return CallErrors.of(
                                             result.errorCode(), result.errorMessage(), "an ACL");
                                 }
                             }
-                            return Answer.of(Done.DONE);
+                            return CallResult.of(Done.DONE);
                         }));
     }
 
     @Override
-    public CompletableFuture<Answer<List<Acl>>> removeAcls(AclFilter filter) {
+    public CompletableFuture<CallResult<List<Acl>>> removeAcls(AclFilter filter) {
         return withAuthorizer(() ->
                 controller.send(
                         new DeleteAclsRequestData()
@@ -119,10 +119,10 @@ final class WireAccess implements AccessAdmin {
                         DeleteAclsResponseData.class,
                         response -> {
                             var result = response.filterResults().getFirst();
-                            return Refusals.isError(result.errorCode())
-                                    ? Refusals.of(
+                            return CallErrors.isError(result.errorCode())
+                                    ? CallErrors.of(
                                             result.errorCode(), result.errorMessage(), "the ACLs")
-                                    : Answer.of(
+                                    : CallResult.of(
                                             result.matchingAcls().stream()
                                                     .map(AclMessages::acl)
                                                     .toList());
@@ -130,23 +130,23 @@ final class WireAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<List<User>>> users() {
+    public CompletableFuture<CallResult<List<User>>> users() {
         return passwords.users();
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> setPassword(String user, String password) {
+    public CompletableFuture<CallResult<Done>> setPassword(String user, String password) {
         return passwords.set(user, password);
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deletePassword(String user) {
+    public CompletableFuture<CallResult<Done>> deletePassword(String user) {
         return passwords.delete(user);
     }
 
     @Override
-    public CompletableFuture<Answer<Map<QuotaEntity, Map<String, Double>>>> quotas() {
-        return here(
+    public CompletableFuture<CallResult<Map<QuotaEntity, Map<String, Double>>>> quotas() {
+        return handleLocally(
                 new DescribeClientQuotasRequestData(),
                 DescribeClientQuotasResponseData.class,
                 request ->
@@ -154,8 +154,8 @@ final class WireAccess implements AccessAdmin {
                                 (DescribeClientQuotasRequestData) request,
                                 requests.image().access()),
                 response -> {
-                    if (Refusals.isError(response.errorCode())) {
-                        return Refusals.of(
+                    if (CallErrors.isError(response.errorCode())) {
+                        return CallErrors.of(
                                 response.errorCode(), response.errorMessage(), "the quotas");
                     }
                     Map<QuotaEntity, Map<String, Double>> quotas = new TreeMap<>();
@@ -164,12 +164,12 @@ final class WireAccess implements AccessAdmin {
                         entry.values().forEach(value -> values.put(value.key(), value.value()));
                         quotas.put(QuotaMessages.entity(entry.entity()), values);
                     }
-                    return Answer.of(quotas);
+                    return CallResult.of(quotas);
                 });
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> setQuotas(
+    public CompletableFuture<CallResult<Done>> setQuotas(
             QuotaEntity entity, Map<String, @Nullable Double> values, boolean validateOnly) {
         var operations = new ArrayList<OpData>();
         values.forEach((key, value) ->
@@ -196,32 +196,32 @@ final class WireAccess implements AccessAdmin {
 
     /** A caller who may create a key for a user may also list that user's keys. */
     @Override
-    public CompletableFuture<Answer<List<ApiKey>>> keys(@Nullable String user) {
+    public CompletableFuture<CallResult<List<ApiKey>>> keys(@Nullable String user) {
         List<ApiKey> visible = new ArrayList<>();
         for (ApiKey key : requests.image().access().apiKeys().values()) {
-            boolean isAsked = user == null || user.equals(key.user());
-            if (isAsked && requests.allows(new ChangeApiKeyRequest(key.id(), null))) {
+            boolean matches = user == null || user.equals(key.user());
+            if (matches && requests.allows(new ChangeApiKeyRequest(key.id(), null))) {
                 visible.add(key);
             }
         }
-        return CompletableFuture.completedFuture(Answer.of(visible));
+        return CompletableFuture.completedFuture(CallResult.of(visible));
     }
 
     @Override
-    public CompletableFuture<Answer<KeyText>> createKey(
+    public CompletableFuture<CallResult<KeyText>> createKey(
             String user, long expiresMs, String label, Origin origin) {
-        KeyText text = KeyText.make(random);
+        KeyText text = KeyText.generate(random);
         // The controller records when it was created.
-        ApiKey key = text.kept(user, 0, expiresMs).with(label, origin);
+        ApiKey key = text.toStored(user, 0, expiresMs).with(label, origin);
         var created =
                 key.equals(key.plain())
                         ? change(text.id(), key, "a key for " + user)
                         : change(new AccessChange.CreateKey(key));
-        return created.thenApply(answer -> answer.map(done -> text));
+        return created.thenApply(response -> response.map(done -> text));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> change(AccessChange change) {
+    public CompletableFuture<CallResult<Done>> change(AccessChange change) {
         return controller.send(
                 new ChangeAccessRequest(change),
                 ChangeApiKeyResponse.class,
@@ -231,11 +231,12 @@ final class WireAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deleteKey(String id) {
+    public CompletableFuture<CallResult<Done>> deleteKey(String id) {
         return change(id, null, "key " + id);
     }
 
-    private CompletableFuture<Answer<Done>> change(String id, @Nullable ApiKey key, String what) {
+    private CompletableFuture<CallResult<Done>> change(
+            String id, @Nullable ApiKey key, String what) {
         return controller.send(
                 new ChangeApiKeyRequest(id, key),
                 ChangeApiKeyResponse.class,
@@ -243,11 +244,11 @@ final class WireAccess implements AccessAdmin {
                         ControllerCalls.done(response.errorCode(), response.errorMessage(), what));
     }
 
-    private <R extends ApiMessage, T> CompletableFuture<Answer<T>> here(
+    private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> handleLocally(
             ApiMessage request,
             Class<R> type,
-            Function<ApiMessage, R> answer,
-            Function<R, Answer<T>> read) {
-        return requests.answerHere(request, type, answer).thenApply(read);
+            Function<ApiMessage, R> response,
+            Function<R, CallResult<T>> read) {
+        return requests.handleLocally(request, type, response).thenApply(read);
     }
 }

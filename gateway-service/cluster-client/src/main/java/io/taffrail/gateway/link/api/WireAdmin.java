@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -30,22 +30,22 @@ public final class WireAdmin implements ClusterAdmin {
     private static final byte APPEND = 2;
 
     private final ControllerCalls controller;
-    private final ControllerCalls ofGateway;
+    private final ControllerCalls asGateway;
     private final int nodeId;
-    private final ProducerIdBlock ids;
+    private final FreeProducerIds ids;
 
     /**
-     * @param ofGateway requests producer ids, which belong to the gateway regardless of the user
+     * @param asGateway requests producer ids, which belong to the gateway regardless of the user
      */
-    WireAdmin(NodeRequests requests, NodeRequests ofGateway, int nodeId, ProducerIdBlock ids) {
+    WireAdmin(NodeRequests requests, NodeRequests asGateway, int nodeId, FreeProducerIds ids) {
         this.controller = new ControllerCalls(requests);
-        this.ofGateway = new ControllerCalls(ofGateway);
+        this.asGateway = new ControllerCalls(asGateway);
         this.nodeId = nodeId;
         this.ids = ids;
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly) {
+    public CompletableFuture<CallResult<Done>> createTopic(NewTopic topic, boolean validateOnly) {
         var creatable =
                 new CreateTopicsRequestData.CreatableTopic()
                         .setName(topic.name())
@@ -85,9 +85,9 @@ public final class WireAdmin implements ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
+    public CompletableFuture<CallResult<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
         if (validateOnly && !controller.canValidate()) {
-            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+            return CompletableFuture.completedFuture(CallResult.of(Done.DONE));
         }
         var id =
                 new Uuid(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
@@ -107,7 +107,7 @@ public final class WireAdmin implements ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> createPartitions(
+    public CompletableFuture<CallResult<Done>> createPartitions(
             String topic, int totalCount, boolean validateOnly) {
         var request =
                 new CreatePartitionsRequestData()
@@ -129,7 +129,7 @@ public final class WireAdmin implements ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> alterConfigs(
+    public CompletableFuture<CallResult<Done>> alterConfigs(
             ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
         var altered =
                 new IncrementalAlterConfigsRequestData.AlterConfigsResource()
@@ -168,24 +168,24 @@ public final class WireAdmin implements ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> newProducerId() {
+    public CompletableFuture<CallResult<ProducerIdentity>> newProducerId() {
         Long kept = ids.take();
         if (kept != null) {
             return CompletableFuture.completedFuture(
-                    Answer.of(new ProducerIdentity(kept, (short) 0)));
+                    CallResult.of(new ProducerIdentity(kept, (short) 0)));
         }
         var request =
                 new AllocateProducerIdsRequestData()
                         .setBrokerId(nodeId)
-                        .setBrokerEpoch(ofGateway.nodeEpoch());
-        return ofGateway.send(request, AllocateProducerIdsResponseData.class, this::allocated);
+                        .setBrokerEpoch(asGateway.nodeEpoch());
+        return asGateway.send(request, AllocateProducerIdsResponseData.class, this::allocated);
     }
 
-    private Answer<ProducerIdentity> allocated(AllocateProducerIdsResponseData response) {
-        if (Refusals.isError(response.errorCode())) {
-            return Refusals.of(response.errorCode(), null, "requesting a producer id");
+    private CallResult<ProducerIdentity> allocated(AllocateProducerIdsResponseData response) {
+        if (CallErrors.isError(response.errorCode())) {
+            return CallErrors.of(response.errorCode(), null, "requesting a producer id");
         }
         long first = ids.refill(response.producerIdStart(), response.producerIdLen());
-        return Answer.of(new ProducerIdentity(first, (short) 0));
+        return CallResult.of(new ProducerIdentity(first, (short) 0));
     }
 }

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.BrokerProbe.Storage;
 import io.taffrail.gateway.link.BrokerSetting;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
@@ -21,12 +21,12 @@ import io.taffrail.protocol.wire.BrokerCountersResponse;
 import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.BrokerStatsRequest;
 import io.taffrail.protocol.wire.BrokerStatsResponse;
-import io.taffrail.protocol.wire.PartitionStanding;
-import io.taffrail.protocol.wire.PartitionStandingRequest;
-import io.taffrail.protocol.wire.PartitionStandingResponse;
-import io.taffrail.protocol.wire.RefusedWrites;
-import io.taffrail.protocol.wire.RefusedWritesRequest;
-import io.taffrail.protocol.wire.RefusedWritesResponse;
+import io.taffrail.protocol.wire.PartitionStatus;
+import io.taffrail.protocol.wire.PartitionStatusRequest;
+import io.taffrail.protocol.wire.PartitionStatusResponse;
+import io.taffrail.protocol.wire.RejectedWrites;
+import io.taffrail.protocol.wire.RejectedWritesRequest;
+import io.taffrail.protocol.wire.RejectedWritesResponse;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class WireBrokerProbe implements BrokerProbe {
     private static final int LANE = -2;
 
     // Tracing a record sends many queries a second, and measures their timing.
-    private static final int STANDINGS_LANE = -3;
+    private static final int STATUS_LANE = -3;
     private static final int TIMEOUT_MS = 3_000;
 
     // Removing a large log must not delay the counters.
@@ -59,7 +59,7 @@ final class WireBrokerProbe implements BrokerProbe {
     }
 
     @Override
-    public CompletableFuture<Answer<BrokerCounters>> counters(
+    public CompletableFuture<CallResult<BrokerCounters>> counters(
             int brokerId, long knownStamp, @Nullable String topic) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
@@ -73,12 +73,12 @@ final class WireBrokerProbe implements BrokerProbe {
                         BrokerCountersResponse.class)
                 .handle((response, failure) ->
                         response == null
-                                ? Refusals.unreachable(failure, "broker " + brokerId)
-                                : Answer.of(response.counters()));
+                                ? CallErrors.unreachable(failure, "broker " + brokerId)
+                                : CallResult.of(response.counters()));
     }
 
     @Override
-    public CompletableFuture<Answer<BrokerStats>> stats(int brokerId, boolean includesLogs) {
+    public CompletableFuture<CallResult<BrokerStats>> stats(int brokerId, boolean includesLogs) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
             return notRegistered(brokerId);
@@ -91,12 +91,12 @@ final class WireBrokerProbe implements BrokerProbe {
                         BrokerStatsResponse.class)
                 .handle((response, failure) ->
                         response == null
-                                ? Refusals.unreachable(failure, "broker " + brokerId)
-                                : Answer.of(response.stats()));
+                                ? CallErrors.unreachable(failure, "broker " + brokerId)
+                                : CallResult.of(response.stats()));
     }
 
     @Override
-    public CompletableFuture<Answer<List<RefusedWrites>>> refusedWrites(int brokerId) {
+    public CompletableFuture<CallResult<List<RejectedWrites>>> rejectedWrites(int brokerId) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
             return notRegistered(brokerId);
@@ -104,17 +104,17 @@ final class WireBrokerProbe implements BrokerProbe {
         return requests.send(
                         address,
                         LANE,
-                        new RefusedWritesRequest(),
+                        new RejectedWritesRequest(),
                         TIMEOUT_MS,
-                        RefusedWritesResponse.class)
+                        RejectedWritesResponse.class)
                 .handle((response, failure) ->
                         response == null
-                                ? Refusals.unreachable(failure, "broker " + brokerId)
-                                : Answer.of(response.refused()));
+                                ? CallErrors.unreachable(failure, "broker " + brokerId)
+                                : CallResult.of(response.rejected()));
     }
 
     @Override
-    public CompletableFuture<Answer<BrokerCompaction>> compaction(
+    public CompletableFuture<CallResult<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
@@ -128,12 +128,12 @@ final class WireBrokerProbe implements BrokerProbe {
                         BrokerCompactionResponse.class)
                 .handle((response, failure) ->
                         response == null
-                                ? Refusals.unreachable(failure, "broker " + brokerId)
-                                : Answer.of(response.compaction()));
+                                ? CallErrors.unreachable(failure, "broker " + brokerId)
+                                : CallResult.of(response.compaction()));
     }
 
     @Override
-    public CompletableFuture<Answer<StrayLogsResponse>> strays(
+    public CompletableFuture<CallResult<StrayLogsResponse>> strays(
             int brokerId, StrayLogsRequest request) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
@@ -149,15 +149,15 @@ final class WireBrokerProbe implements BrokerProbe {
                 .handle((response, failure) -> {
                     if (response == null) {
                         return isUnknownApi(failure) && !request.isChange()
-                                ? Answer.of(new StrayLogsResponse())
-                                : Refusals.unreachable(failure, "broker " + brokerId);
+                                ? CallResult.of(new StrayLogsResponse())
+                                : CallErrors.unreachable(failure, "broker " + brokerId);
                     }
-                    return Refusals.isError(response.errorCode())
-                            ? Refusals.of(
+                    return CallErrors.isError(response.errorCode())
+                            ? CallErrors.of(
                                     response.errorCode(),
                                     response.errorMessage(),
                                     "broker " + brokerId)
-                            : Answer.of(response);
+                            : CallResult.of(response);
                 });
     }
 
@@ -168,11 +168,12 @@ final class WireBrokerProbe implements BrokerProbe {
     }
 
     @Override
-    public CompletableFuture<Answer<PartitionStanding>> standing(TopicPartition partition) {
+    public CompletableFuture<CallResult<PartitionStatus>> partitionStatus(
+            TopicPartition partition) {
         TopicImage topic = requests.image().topic(partition.topic());
         if (topic == null || partition.partition() >= topic.partitions().size()) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "partition " + partition + " does not exist"));
         }
@@ -180,28 +181,28 @@ final class WireBrokerProbe implements BrokerProbe {
         NodeAddress address = addressOf(leader);
         if (address == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.LEADER_NOT_AVAILABLE,
                             partition + " currently has no leader"));
         }
         return requests.send(
                         address,
-                        STANDINGS_LANE,
-                        new PartitionStandingRequest(partition.topic(), partition.partition()),
+                        STATUS_LANE,
+                        new PartitionStatusRequest(partition.topic(), partition.partition()),
                         TIMEOUT_MS,
-                        PartitionStandingResponse.class)
+                        PartitionStatusResponse.class)
                 .handle((response, failure) -> {
                     if (response == null) {
-                        return Refusals.unreachable(failure, "broker " + leader);
+                        return CallErrors.unreachable(failure, "broker " + leader);
                     }
-                    return Refusals.isError(response.errorCode())
-                            ? Refusals.of(response.errorCode(), null, partition.toString())
-                            : Answer.of(response.standing());
+                    return CallErrors.isError(response.errorCode())
+                            ? CallErrors.of(response.errorCode(), null, partition.toString())
+                            : CallResult.of(response.status());
                 });
     }
 
     @Override
-    public CompletableFuture<Answer<List<BrokerSetting>>> settings(int brokerId) {
+    public CompletableFuture<CallResult<List<BrokerSetting>>> settings(int brokerId) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
             return notRegistered(brokerId);
@@ -214,12 +215,12 @@ final class WireBrokerProbe implements BrokerProbe {
                         DescribeConfigsResponseData.class)
                 .handle((response, failure) ->
                         response == null
-                                ? Refusals.unreachable(failure, "broker " + brokerId)
+                                ? CallErrors.unreachable(failure, "broker " + brokerId)
                                 : DescribedConfigs.read(response, brokerId));
     }
 
     @Override
-    public CompletableFuture<Answer<Storage>> storage(int brokerId) {
+    public CompletableFuture<CallResult<Storage>> storage(int brokerId) {
         NodeAddress address = addressOf(brokerId);
         if (address == null) {
             return notRegistered(brokerId);
@@ -232,11 +233,11 @@ final class WireBrokerProbe implements BrokerProbe {
                         DescribeLogDirsResponseData.class)
                 .handle((response, failure) -> {
                     if (response == null) {
-                        return Refusals.unreachable(failure, "broker " + brokerId);
+                        return CallErrors.unreachable(failure, "broker " + brokerId);
                     }
-                    return Refusals.isError(response.errorCode())
-                            ? Refusals.of(response.errorCode(), null, "broker " + brokerId)
-                            : Answer.of(storage(response));
+                    return CallErrors.isError(response.errorCode())
+                            ? CallErrors.of(response.errorCode(), null, "broker " + brokerId)
+                            : CallResult.of(storage(response));
                 });
     }
 
@@ -245,7 +246,7 @@ final class WireBrokerProbe implements BrokerProbe {
         long usableBytes = 0;
         Map<TopicPartition, Long> logBytes = new HashMap<>();
         for (var directory : response.results()) {
-            if (!Refusals.isError(directory.errorCode())) {
+            if (!CallErrors.isError(directory.errorCode())) {
                 totalBytes += Math.max(0, directory.totalBytes());
                 usableBytes += Math.max(0, directory.usableBytes());
                 directory
@@ -262,9 +263,9 @@ final class WireBrokerProbe implements BrokerProbe {
         return new Storage(totalBytes, usableBytes, logBytes);
     }
 
-    private static <T> CompletableFuture<Answer<T>> notRegistered(int brokerId) {
+    private static <T> CompletableFuture<CallResult<T>> notRegistered(int brokerId) {
         return CompletableFuture.completedFuture(
-                Answer.refused(
+                CallResult.failure(
                         ErrorCode.BROKER_NOT_AVAILABLE,
                         "broker " + brokerId + " is not registered"));
     }

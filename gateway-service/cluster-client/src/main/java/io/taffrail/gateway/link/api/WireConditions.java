@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
@@ -28,12 +28,12 @@ final class WireConditions implements ConditionalWriter {
     }
 
     @Override
-    public CompletableFuture<Answer<AppendOutcome>> appendIf(
+    public CompletableFuture<CallResult<AppendOutcome>> appendIf(
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs) {
         return switch (leaders.of(partition)) {
-            case Answer.Refused<Leader> refused ->
-                    CompletableFuture.completedFuture(Answer.refused(refused.rejected()));
-            case Answer.Given<Leader> given ->
+            case CallResult.Failure<Leader> rejected ->
+                    CompletableFuture.completedFuture(CallResult.failure(rejected.rejected()));
+            case CallResult.Success<Leader> given ->
                     client.send(
                                     given.value().address(),
                                     WirePartitions.produceLane(partition),
@@ -52,23 +52,23 @@ final class WireConditions implements ConditionalWriter {
                 partition.topic(), partition.partition(), timeoutMs, condition, bytes);
     }
 
-    private static Answer<AppendOutcome> read(
+    private static CallResult<AppendOutcome> read(
             TopicPartition partition,
             @Nullable AppendIfResponse response,
             @Nullable Throwable failure) {
         if (response == null) {
             Throwable cause = failure == null ? new IllegalStateException("no response") : failure;
             return isOlder(cause)
-                    ? Answer.refused(
+                    ? CallResult.failure(
                             ErrorCode.UNSUPPORTED_VERSION,
                             "the leader of "
                                     + partition
                                     + " runs an older version that does not support conditional writes: upgrade that broker")
-                    : Refusals.unreachable(cause, "the leader of " + partition);
+                    : CallErrors.unreachable(cause, "the leader of " + partition);
         }
-        return Refusals.isError(response.errorCode())
-                ? Refusals.of(response.errorCode(), response.message(), "writing to " + partition)
-                : Answer.of(response.outcome());
+        return CallErrors.isError(response.errorCode())
+                ? CallErrors.of(response.errorCode(), response.message(), "writing to " + partition)
+                : CallResult.of(response.outcome());
     }
 
     private static boolean isOlder(Throwable failure) {

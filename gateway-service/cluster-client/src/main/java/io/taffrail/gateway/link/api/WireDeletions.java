@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
@@ -33,16 +33,16 @@ final class WireDeletions implements RecordDeletion {
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> deleteBefore(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> deleteBefore(
             Map<TopicPartition, Long> firstKept) {
-        Map<TopicPartition, Answer<Long>> answers = new HashMap<>();
-        var byNode = leaders.byNode(firstKept.keySet(), answers);
-        CompletableFuture<Map<TopicPartition, Answer<Long>>> all =
-                CompletableFuture.completedFuture(answers);
+        Map<TopicPartition, CallResult<Long>> responses = new HashMap<>();
+        var byNode = leaders.byNode(firstKept.keySet(), responses);
+        CompletableFuture<Map<TopicPartition, CallResult<Long>>> all =
+                CompletableFuture.completedFuture(responses);
         for (Map.Entry<NodeAddress, Map<TopicPartition, Leader>> node : byNode.entrySet()) {
             all =
                     all.thenCombine(
-                            ask(node.getKey(), node.getValue().keySet(), firstKept),
+                            send(node.getKey(), node.getValue().keySet(), firstKept),
                             (known, more) -> {
                                 known.putAll(more);
                                 return known;
@@ -51,7 +51,7 @@ final class WireDeletions implements RecordDeletion {
         return all;
     }
 
-    private CompletableFuture<Map<TopicPartition, Answer<Long>>> ask(
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> send(
             NodeAddress node,
             Collection<TopicPartition> partitions,
             Map<TopicPartition, Long> firstKept) {
@@ -81,36 +81,37 @@ final class WireDeletions implements RecordDeletion {
                 .setTopics(new ArrayList<>(topics.values()));
     }
 
-    private static Map<TopicPartition, Answer<Long>> read(
+    private static Map<TopicPartition, CallResult<Long>> read(
             @Nullable DeleteRecordsResponseData response,
             @Nullable Throwable failure,
-            Collection<TopicPartition> asked) {
-        Map<TopicPartition, Answer<Long>> answers = new HashMap<>();
+            Collection<TopicPartition> requested) {
+        Map<TopicPartition, CallResult<Long>> responses = new HashMap<>();
         if (response != null) {
             for (var topic : response.topics()) {
                 for (var partition : topic.partitions()) {
                     var key = new TopicPartition(topic.name(), partition.partitionIndex());
-                    answers.put(
+                    responses.put(
                             key,
-                            Refusals.isError(partition.errorCode())
-                                    ? Refusals.of(
+                            CallErrors.isError(partition.errorCode())
+                                    ? CallErrors.of(
                                             partition.errorCode(),
                                             null,
                                             "deleting records of " + key)
-                                    : Answer.of(partition.lowWatermark()));
+                                    : CallResult.of(partition.lowWatermark()));
                 }
             }
         }
-        for (TopicPartition partition : asked) {
-            answers.computeIfAbsent(partition, missing -> unanswered(missing, failure));
+        for (TopicPartition partition : requested) {
+            responses.computeIfAbsent(partition, missing -> missingResult(missing, failure));
         }
-        return answers;
+        return responses;
     }
 
-    private static Answer<Long> unanswered(TopicPartition partition, @Nullable Throwable failure) {
+    private static CallResult<Long> missingResult(
+            TopicPartition partition, @Nullable Throwable failure) {
         return failure != null
-                ? Refusals.unreachable(failure, "the leader of " + partition)
-                : Answer.refused(
+                ? CallErrors.unreachable(failure, "the leader of " + partition)
+                : CallResult.failure(
                         ErrorCode.UNKNOWN_SERVER_ERROR,
                         "the leader of " + partition + " returned no result for it");
     }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.TopicPartition;
@@ -51,7 +51,7 @@ final class WireFetches {
         this.thread = client.eventLoop();
     }
 
-    CompletableFuture<Answer<Fetched>> fetch(
+    CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
@@ -72,7 +72,7 @@ final class WireFetches {
                 });
     }
 
-    private CompletableFuture<Answer<Fetched>> longPoll(Poll poll, Isolation isolation) {
+    private CompletableFuture<CallResult<Fetched>> longPoll(Poll poll, Isolation isolation) {
         try {
             thread.execute(() ->
                     polls.computeIfAbsent(
@@ -82,13 +82,13 @@ final class WireFetches {
         } catch (RejectedExecutionException stopped) {
             poll.result()
                     .complete(
-                            Answer.refused(
+                            CallResult.failure(
                                     ErrorCode.NETWORK_EXCEPTION, "the gateway is shutting down"));
         }
         return poll.result();
     }
 
-    private CompletableFuture<Answer<Fetched>> fetchNow(Poll poll, Isolation isolation) {
+    private CompletableFuture<CallResult<Fetched>> fetchNow(Poll poll, Isolation isolation) {
         var topic =
                 ClientFetchSession.topic(poll.leader().topicId())
                         .setPartitions(
@@ -103,10 +103,10 @@ final class WireFetches {
                         sent.flatMap(response -> only(response, poll.partition(), isolation)));
     }
 
-    private static Answer<Fetched> only(
+    private static CallResult<Fetched> only(
             FetchResponseData response, TopicPartition partition, Isolation isolation) {
-        return Refusals.isError(response.errorCode())
-                ? Refusals.of(response.errorCode(), null, "reading " + partition)
+        return CallErrors.isError(response.errorCode())
+                ? CallErrors.of(response.errorCode(), null, "reading " + partition)
                 : result(
                         response.responses().getFirst().partitions().getFirst(),
                         partition,
@@ -114,7 +114,7 @@ final class WireFetches {
                         false);
     }
 
-    private CompletableFuture<Answer<FetchResponseData>> send(
+    private CompletableFuture<CallResult<FetchResponseData>> send(
             NodeAddress broker, int lane, FetchRequestData request, String name) {
         return client.send(
                         broker,
@@ -124,17 +124,17 @@ final class WireFetches {
                         FetchResponseData.class)
                 .handle((response, failure) ->
                         failure == null
-                                ? Answer.of(response)
-                                : Refusals.unreachable(failure, name));
+                                ? CallResult.of(response)
+                                : CallErrors.unreachable(failure, name));
     }
 
     /**
      * @param isShared whether the response has other partitions, whose memory a slice would retain
      */
-    static Answer<Fetched> result(
+    static CallResult<Fetched> result(
             PartitionData data, TopicPartition partition, Isolation isolation, boolean isShared) {
-        if (Refusals.isError(data.errorCode())) {
-            return Refusals.of(data.errorCode(), null, "reading " + partition);
+        if (CallErrors.isError(data.errorCode())) {
+            return CallErrors.of(data.errorCode(), null, "reading " + partition);
         }
         ByteBuffer batches = batches(data);
         if (isShared) {
@@ -149,7 +149,7 @@ final class WireFetches {
                                     .map(each -> new Aborted(each.producerId(), each.firstOffset()))
                                     .toList());
         }
-        return Answer.of(fetched(data, batches, isolation));
+        return CallResult.of(fetched(data, batches, isolation));
     }
 
     static ByteBuffer batches(PartitionData data) {
@@ -176,7 +176,7 @@ final class WireFetches {
         }
 
         @Override
-        public CompletableFuture<Answer<FetchResponseData>> send(FetchRequestData request) {
+        public CompletableFuture<CallResult<FetchResponseData>> send(FetchRequestData request) {
             int lane = largeLane + 1 + broker.isolation().code();
             return onThread(
                     WireFetches.this.send(
@@ -184,7 +184,7 @@ final class WireFetches {
         }
 
         @Override
-        public CompletableFuture<Answer<Fetched>> fetchAlone(Poll poll) {
+        public CompletableFuture<CallResult<Fetched>> fetchAlone(Poll poll) {
             return onThread(fetchNow(poll, broker.isolation()));
         }
 

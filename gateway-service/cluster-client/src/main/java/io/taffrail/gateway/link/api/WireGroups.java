@@ -1,16 +1,16 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.api.TopicCreation;
+import io.taffrail.protocol.api.WireIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,16 +43,16 @@ final class WireGroups implements GroupCalls {
 
     private static final String TOPIC = CoordinatedTopics.CONSUMER_OFFSETS;
 
-    private final Coordinators coordinators;
+    private final CoordinatorCalls coordinators;
     private final NodeRequests requests;
 
     WireGroups(NodeRequests requests) {
-        this.coordinators = new Coordinators(requests);
+        this.coordinators = new CoordinatorCalls(requests);
         this.requests = requests;
     }
 
     @Override
-    public CompletableFuture<Answer<Beat>> heartbeat(Heartbeat heartbeat) {
+    public CompletableFuture<CallResult<HeartbeatResponse>> heartbeat(Heartbeat heartbeat) {
         var request =
                 new ConsumerGroupHeartbeatRequestData()
                         .setGroupId(heartbeat.group())
@@ -64,32 +64,33 @@ final class WireGroups implements GroupCalls {
                     .setSubscribedTopicNames(heartbeat.topics())
                     .setTopicPartitions(byTopicId(owned));
         }
-        return ask(
+        return send(
                 heartbeat.group(),
                 request,
                 ConsumerGroupHeartbeatResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(),
                                         response.errorMessage(),
                                         "the heartbeat to group " + heartbeat.group())
-                                : beat(response));
+                                : heartbeatResponse(response));
     }
 
-    private Answer<Beat> beat(ConsumerGroupHeartbeatResponseData response) {
+    private CallResult<HeartbeatResponse> heartbeatResponse(
+            ConsumerGroupHeartbeatResponseData response) {
         Set<TopicPartition> assigned = null;
         Map<String, UUID> topicIds = new HashMap<>();
         if (response.assignment() != null) {
             assigned = new HashSet<>();
             MetadataImage image = requests.image();
             for (var topic : response.assignment().topicPartitions()) {
-                TopicImage known = image.topic(Ids.java(topic.topicId()));
+                TopicImage known = image.topic(WireIds.java(topic.topicId()));
                 if (known == null) {
                     // The coordinator learned of the topic before this gateway did. Fail so that
                     // the member retries, because an accepted assignment is not sent again.
-                    return Answer.refused(
-                            new Rejected(
+                    return CallResult.failure(
+                            new Rejection(
                                     ErrorCode.UNKNOWN_TOPIC_ID,
                                     "topic id "
                                             + topic.topicId()
@@ -101,8 +102,8 @@ final class WireGroups implements GroupCalls {
                 }
             }
         }
-        return Answer.of(
-                new Beat(
+        return CallResult.of(
+                new HeartbeatResponse(
                         response.memberEpoch(),
                         response.heartbeatIntervalMs(),
                         assigned,
@@ -117,7 +118,7 @@ final class WireGroups implements GroupCalls {
             if (known != null) {
                 topics.computeIfAbsent(
                                 partition.topic(),
-                                _ -> new TopicPartitions().setTopicId(Ids.wire(known.id())))
+                                _ -> new TopicPartitions().setTopicId(WireIds.wire(known.id())))
                         .partitions()
                         .add(partition.partition());
             }
@@ -126,21 +127,25 @@ final class WireGroups implements GroupCalls {
     }
 
     @Override
-    public CompletableFuture<Answer<Committed>> commit(
+    public CompletableFuture<CallResult<Committed>> commit(
             String group,
             String memberId,
             int memberEpoch,
             Map<TopicPartition, Long> nextOffsets,
-            Map<TopicPartition, String> notes) {
+            Map<TopicPartition, String> offsetMetadata) {
         return coordinators.retrying(() ->
-                commit(new Committer(group, memberId, memberEpoch), nextOffsets, notes, Map.of()));
+                commit(
+                        new Committer(group, memberId, memberEpoch),
+                        nextOffsets,
+                        offsetMetadata,
+                        Map.of()));
     }
 
     @Override
-    public CompletableFuture<Answer<Committed>> commit(
+    public CompletableFuture<CallResult<Committed>> commit(
             Committer by,
             Map<TopicPartition, Long> nextOffsets,
-            Map<TopicPartition, String> notes,
+            Map<TopicPartition, String> offsetMetadata,
             Map<String, UUID> topicIds) {
         String group = by.group();
         var request =
@@ -157,37 +162,37 @@ final class WireGroups implements GroupCalls {
                                 new OffsetCommitRequestPartition()
                                         .setPartitionIndex(partition.partition())
                                         .setCommittedOffset(offset)
-                                        .setCommittedMetadata(notes.get(partition))));
-        topicIds.forEach(
-                (name, id) -> Objects.requireNonNull(topics.get(name)).setTopicId(Ids.wire(id)));
+                                        .setCommittedMetadata(offsetMetadata.get(partition))));
+        topicIds.forEach((name, id) ->
+                Objects.requireNonNull(topics.get(name)).setTopicId(WireIds.wire(id)));
         request.setTopics(new ArrayList<>(topics.values()));
-        return ask(
+        return send(
                 group,
                 request,
                 OffsetCommitResponseData.class,
                 response -> {
                     for (var topic : response.topics()) {
                         for (var partition : topic.partitions()) {
-                            if (Refusals.isError(partition.errorCode())) {
-                                return Refusals.of(
+                            if (CallErrors.isError(partition.errorCode())) {
+                                return CallErrors.of(
                                         partition.errorCode(),
                                         null,
                                         "the commit of group " + group);
                             }
                         }
                     }
-                    return Answer.of(Committed.DONE);
+                    return CallResult.of(Committed.DONE);
                 });
     }
 
     private static OffsetCommitRequestTopic topic(String name, MetadataImage image) {
         var topic = new OffsetCommitRequestTopic().setName(name);
         TopicImage known = image.topic(name);
-        return known == null ? topic : topic.setTopicId(Ids.wire(known.id()));
+        return known == null ? topic : topic.setTopicId(WireIds.wire(known.id()));
     }
 
     @Override
-    public CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
+    public CompletableFuture<CallResult<Map<TopicPartition, Position>>> positions(
             String group, List<TopicPartition> partitions) {
         Map<String, OffsetFetchRequestTopics> topics = new TreeMap<>();
         MetadataImage image = requests.image();
@@ -199,38 +204,39 @@ final class WireGroups implements GroupCalls {
                                 name ->
                                         new OffsetFetchRequestTopics()
                                                 .setName(name)
-                                                .setTopicId(Ids.wire(known.id())))
+                                                .setTopicId(WireIds.wire(known.id())))
                         .partitionIndexes()
                         .add(partition.partition());
             }
         }
-        var asked =
+        var requested =
                 new OffsetFetchRequestGroup()
                         .setGroupId(group)
                         .setTopics(new ArrayList<>(topics.values()));
-        var request = new OffsetFetchRequestData().setRequireStable(true).setGroups(List.of(asked));
-        return ask(
+        var request =
+                new OffsetFetchRequestData().setRequireStable(true).setGroups(List.of(requested));
+        return send(
                 group,
                 request,
                 OffsetFetchResponseData.class,
                 response -> {
-                    var answered = response.groups().getFirst();
-                    return Refusals.isError(answered.errorCode())
-                            ? Refusals.of(answered.errorCode(), null, "offsets of group " + group)
-                            : positions(answered, image);
+                    var result = response.groups().getFirst();
+                    return CallErrors.isError(result.errorCode())
+                            ? CallErrors.of(result.errorCode(), null, "offsets of group " + group)
+                            : positions(result, image);
                 });
     }
 
     /** An error, such as an offset that an open transaction holds, does not mean "no offset". */
-    private static Answer<Map<TopicPartition, Position>> positions(
+    private static CallResult<Map<TopicPartition, Position>> positions(
             OffsetFetchResponseData.OffsetFetchResponseGroup group, MetadataImage image) {
         Map<TopicPartition, Position> positions = new HashMap<>();
         for (var topic : group.topics()) {
-            TopicImage known = image.topic(Ids.java(topic.topicId()));
+            TopicImage known = image.topic(WireIds.java(topic.topicId()));
             String name = known == null ? topic.name() : known.name();
             for (var partition : topic.partitions()) {
-                if (Refusals.isError(partition.errorCode())) {
-                    return Refusals.of(
+                if (CallErrors.isError(partition.errorCode())) {
+                    return CallErrors.of(
                             partition.errorCode(),
                             null,
                             "the offset of group "
@@ -246,14 +252,14 @@ final class WireGroups implements GroupCalls {
                 }
             }
         }
-        return Answer.of(positions);
+        return CallResult.of(positions);
     }
 
-    private <R extends ApiMessage, T> CompletableFuture<Answer<T>> ask(
-            String group, ApiMessage request, Class<R> type, Function<R, Answer<T>> read) {
+    private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
+            String group, ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
         if (requests.image().topic(TOPIC) == null) {
             new TopicCreation(requests.link()).create(List.of(TOPIC));
         }
-        return coordinators.ask(group, request, type, read);
+        return coordinators.send(group, request, type, read);
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.protocol.wire.HistoryLine;
 import io.taffrail.protocol.wire.HistoryQuery;
@@ -23,16 +23,16 @@ final class WireHistory implements ClusterHistory {
     }
 
     @Override
-    public CompletableFuture<Answer<List<HistoryLine>>> lines(HistoryQuery query) {
+    public CompletableFuture<CallResult<List<HistoryLine>>> lines(HistoryQuery query) {
         return requests.lookUp(new HistoryRequest(query), TIMEOUT_MS, HistoryResponse.class)
                 .handle((response, failure) -> {
                     if (response == null) {
-                        return Refusals.unreachable(failure, "the controller");
+                        return CallErrors.unreachable(failure, "the controller");
                     }
-                    return Refusals.isError(response.errorCode())
-                            ? Refusals.of(
+                    return CallErrors.isError(response.errorCode())
+                            ? CallErrors.of(
                                     response.errorCode(), response.errorMessage(), "the history")
-                            : Answer.of(response.lines());
+                            : CallResult.of(response.lines());
                 });
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
@@ -32,13 +32,13 @@ final class WireKeyedWrites implements KeyedWrites {
     }
 
     @Override
-    public CompletableFuture<Answer<KeyedOutcome>> send(
+    public CompletableFuture<CallResult<KeyedOutcome>> send(
             int gateway, KeyedWrite write, int timeoutMs) {
         NodeImage node = requests.image().node(gateway);
         Endpoint endpoint = node == null ? null : Listeners.kafkaEndpoint(node);
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "gateway "
                                     + gateway
@@ -53,15 +53,15 @@ final class WireKeyedWrites implements KeyedWrites {
                 .handle((response, failure) ->
                         failure == null
                                 ? read(response)
-                                : Refusals.unreachable(
+                                : CallErrors.unreachable(
                                         failure,
                                         "gateway " + gateway + ", which owns the idempotency key"));
     }
 
-    private static Answer<KeyedOutcome> read(KeyedWriteResponse response) {
-        return Refusals.isError(response.errorCode())
-                ? Refusals.of(
+    private static CallResult<KeyedOutcome> read(KeyedWriteResponse response) {
+        return CallErrors.isError(response.errorCode())
+                ? CallErrors.of(
                         response.errorCode(), response.message(), "writing with an idempotency key")
-                : Answer.of(response.outcome());
+                : CallResult.of(response.outcome());
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -37,9 +37,9 @@ public final class WireMarkers implements TransactionMarkers {
     private static final int TIMEOUT_MS = 10_000;
 
     /** Kafka's transaction versions. */
-    private static final byte WITH_ONE_EPOCH = 1;
+    private static final byte TRANSACTION_V1 = 1;
 
-    private static final byte WITH_AN_EPOCH_EACH = 2;
+    private static final byte TRANSACTION_V2 = 2;
 
     private final NodeRequests requests;
 
@@ -48,7 +48,7 @@ public final class WireMarkers implements TransactionMarkers {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Map<TopicPartition, ErrorCode>>>> write(
+    public CompletableFuture<CallResult<List<Map<TopicPartition, ErrorCode>>>> write(
             int nodeId, int slot, List<Marker> markers) {
         return NodeRole.of(nodeId) == NodeRole.GATEWAY
                 ? send(
@@ -56,22 +56,22 @@ public final class WireMarkers implements TransactionMarkers {
                         slot,
                         endOffsets(markers),
                         EndOffsetsResponse.class,
-                        response -> refusals(markers, response))
+                        response -> rejections(markers, response))
                 : send(
                         nodeId,
                         slot,
                         writeMarkers(markers),
                         WriteTxnMarkersResponseData.class,
-                        response -> refusals(markers, response));
+                        response -> rejections(markers, response));
     }
 
-    private <R extends ApiMessage, T> CompletableFuture<Answer<T>> send(
+    private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             int nodeId, int slot, ApiMessage request, Class<R> type, Function<R, T> read) {
         NodeImage node = requests.image().node(nodeId);
         Endpoint endpoint = node == null ? null : Listeners.kafkaEndpoint(node);
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.BROKER_NOT_AVAILABLE, "node " + nodeId + " is unavailable"));
         }
         return requests.send(
@@ -82,8 +82,8 @@ public final class WireMarkers implements TransactionMarkers {
                         type)
                 .handle((response, failure) ->
                         failure == null
-                                ? Answer.of(read.apply(response))
-                                : Refusals.unreachable(failure, "node " + nodeId));
+                                ? CallResult.of(read.apply(response))
+                                : CallErrors.unreachable(failure, "node " + nodeId));
     }
 
     private EndOffsetsRequest endOffsets(List<Marker> markers) {
@@ -91,10 +91,10 @@ public final class WireMarkers implements TransactionMarkers {
                 requests.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.FENCED_OFFSETS;
         List<EndedOffsets> ended = new ArrayList<>();
         for (Marker marker : markers) {
-            for (TopicPartition shard : marker.partitions()) {
+            for (TopicPartition coordinatorPartition : marker.partitions()) {
                 ended.add(
                         new EndedOffsets(
-                                shard.partition(),
+                                coordinatorPartition.partition(),
                                 marker.producer().id(),
                                 marker.producer().epoch(),
                                 marker.isEpochBumped(),
@@ -105,16 +105,16 @@ public final class WireMarkers implements TransactionMarkers {
         return new EndOffsetsRequest(ended);
     }
 
-    private static List<Map<TopicPartition, ErrorCode>> refusals(
+    private static List<Map<TopicPartition, ErrorCode>> rejections(
             List<Marker> markers, EndOffsetsResponse response) {
         List<Map<TopicPartition, ErrorCode>> all = new ArrayList<>();
         int at = 0;
         for (Marker marker : markers) {
-            var refused = new HashMap<TopicPartition, ErrorCode>();
-            for (TopicPartition shard : marker.partitions()) {
-                note(refused, shard, response.errorCodes().get(at++));
+            var rejected = new HashMap<TopicPartition, ErrorCode>();
+            for (TopicPartition coordinatorPartition : marker.partitions()) {
+                addError(rejected, coordinatorPartition, response.errorCodes().get(at++));
             }
-            all.add(refused);
+            all.add(rejected);
         }
         return all;
     }
@@ -137,20 +137,20 @@ public final class WireMarkers implements TransactionMarkers {
                 .setProducerEpoch(marker.producer().epoch())
                 .setTransactionResult(marker.isCommitted())
                 .setCoordinatorEpoch(marker.coordinatorEpoch())
-                .setTransactionVersion(marker.isEpochBumped() ? WITH_AN_EPOCH_EACH : WITH_ONE_EPOCH)
+                .setTransactionVersion(marker.isEpochBumped() ? TRANSACTION_V2 : TRANSACTION_V1)
                 .setTopics(new ArrayList<>(topics.values()));
     }
 
     /** A producer has one marker at a time, so the producer id matches a result to its marker. */
-    private static List<Map<TopicPartition, ErrorCode>> refusals(
+    private static List<Map<TopicPartition, ErrorCode>> rejections(
             List<Marker> markers, WriteTxnMarkersResponseData response) {
         Map<Long, Map<TopicPartition, ErrorCode>> byProducer = new HashMap<>();
         for (var marker : response.markers()) {
-            var refused = byProducer.computeIfAbsent(marker.producerId(), _ -> new HashMap<>());
+            var rejected = byProducer.computeIfAbsent(marker.producerId(), _ -> new HashMap<>());
             for (var topic : marker.topics()) {
                 for (var partition : topic.partitions()) {
-                    note(
-                            refused,
+                    addError(
+                            rejected,
                             new TopicPartition(topic.name(), partition.partitionIndex()),
                             partition.errorCode());
                 }
@@ -161,11 +161,11 @@ public final class WireMarkers implements TransactionMarkers {
                 .toList();
     }
 
-    private static void note(
-            Map<TopicPartition, ErrorCode> refused, TopicPartition partition, short code) {
+    private static void addError(
+            Map<TopicPartition, ErrorCode> rejected, TopicPartition partition, short code) {
         ErrorCode reason = ErrorTable.rejection(code);
         if (reason != null) {
-            refused.put(partition, reason);
+            rejected.put(partition, reason);
         }
     }
 }

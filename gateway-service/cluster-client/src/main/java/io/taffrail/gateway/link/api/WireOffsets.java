@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
@@ -51,33 +51,33 @@ final class WireOffsets {
         this.leaders = leaders;
     }
 
-    CompletableFuture<Map<TopicPartition, Answer<Long>>> ask(
+    CompletableFuture<Map<TopicPartition, CallResult<Long>>> query(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
         if (timestampMs < 0) {
-            return askOnce(partitions, timestampMs, isolation);
+            return queryOnce(partitions, timestampMs, isolation);
         }
         // Without a record at or after the time, the result is the end. It is read first, because a
         // later end could be past a record that the lookup has not seen.
-        return askOnce(partitions, PartitionReader.LATEST, isolation)
+        return queryOnce(partitions, PartitionReader.LATEST, isolation)
                 .thenCompose(ends ->
-                        askOnce(partitions, timestampMs, isolation)
+                        queryOnce(partitions, timestampMs, isolation)
                                 .thenApply(found -> {
                                     ends.forEach((partition, end) ->
-                                            found.replace(partition, Answer.of(NONE), end));
+                                            found.replace(partition, CallResult.of(NONE), end));
                                     return found;
                                 }));
     }
 
-    private CompletableFuture<Map<TopicPartition, Answer<Long>>> askOnce(
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> queryOnce(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
-        Map<TopicPartition, Answer<Long>> answers = new HashMap<>();
-        var byNode = leaders.byNode(partitions, answers);
-        CompletableFuture<Map<TopicPartition, Answer<Long>>> all =
-                CompletableFuture.completedFuture(answers);
+        Map<TopicPartition, CallResult<Long>> responses = new HashMap<>();
+        var byNode = leaders.byNode(partitions, responses);
+        CompletableFuture<Map<TopicPartition, CallResult<Long>>> all =
+                CompletableFuture.completedFuture(responses);
         for (Map.Entry<NodeAddress, Map<TopicPartition, Leader>> node : byNode.entrySet()) {
             all =
                     all.thenCombine(
-                            ask(
+                            query(
                                     node.getKey(),
                                     request(node.getValue(), timestampMs, isolation),
                                     node.getValue()),
@@ -89,7 +89,7 @@ final class WireOffsets {
         return all;
     }
 
-    private CompletableFuture<Map<TopicPartition, Answer<Long>>> ask(
+    private CompletableFuture<Map<TopicPartition, CallResult<Long>>> query(
             NodeAddress node,
             ListOffsetsRequestData request,
             Map<TopicPartition, Leader> partitions) {
@@ -115,40 +115,41 @@ final class WireOffsets {
                 .setTopics(new ArrayList<>(topics.values()));
     }
 
-    private Map<TopicPartition, Answer<Long>> read(
+    private Map<TopicPartition, CallResult<Long>> read(
             @Nullable ListOffsetsResponseData response,
             @Nullable Throwable failure,
-            Map<TopicPartition, Leader> asked) {
-        Map<TopicPartition, Answer<Long>> answers = new HashMap<>();
+            Map<TopicPartition, Leader> requested) {
+        Map<TopicPartition, CallResult<Long>> responses = new HashMap<>();
         if (response != null) {
             for (var topic : response.topics()) {
                 for (var partition : topic.partitions()) {
                     var key = new TopicPartition(topic.name(), partition.partitionIndex());
-                    answers.put(
+                    responses.put(
                             key,
-                            Refusals.isError(partition.errorCode())
-                                    ? Refusals.of(
+                            CallErrors.isError(partition.errorCode())
+                                    ? CallErrors.of(
                                             partition.errorCode(),
                                             null,
                                             "listing offsets of " + key)
-                                    : Answer.of(partition.offset()));
+                                    : CallResult.of(partition.offset()));
                 }
             }
         }
-        asked.forEach((partition, leader) ->
-                answers.compute(
+        requested.forEach((partition, leader) ->
+                responses.compute(
                         partition,
                         (_, result) ->
                                 result == null
-                                        ? unanswered(partition, failure)
+                                        ? missingResult(partition, failure)
                                         : leaders.checked(leader, result)));
-        return answers;
+        return responses;
     }
 
-    private static Answer<Long> unanswered(TopicPartition partition, @Nullable Throwable failure) {
+    private static CallResult<Long> missingResult(
+            TopicPartition partition, @Nullable Throwable failure) {
         return failure != null
-                ? Refusals.unreachable(failure, "the leader of " + partition)
-                : Answer.refused(
+                ? CallErrors.unreachable(failure, "the leader of " + partition)
+                : CallResult.failure(
                         ErrorCode.UNKNOWN_SERVER_ERROR,
                         "the leader of " + partition + " returned no result for it");
     }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
@@ -40,16 +40,16 @@ final class WireOpenTransactions {
     }
 
     /** Sends one request to each broker that leads some of the partitions. */
-    CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> in(
+    CompletableFuture<Map<TopicPartition, CallResult<List<Open>>>> in(
             Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Answer<List<Open>>> answers = new HashMap<>();
-        var byNode = leaders.byNode(partitions, answers);
-        CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> all =
-                CompletableFuture.completedFuture(answers);
+        Map<TopicPartition, CallResult<List<Open>>> responses = new HashMap<>();
+        var byNode = leaders.byNode(partitions, responses);
+        CompletableFuture<Map<TopicPartition, CallResult<List<Open>>>> all =
+                CompletableFuture.completedFuture(responses);
         for (Map.Entry<NodeAddress, Map<TopicPartition, Leader>> node : byNode.entrySet()) {
             all =
                     all.thenCombine(
-                            ask(node.getKey(), node.getValue().keySet()),
+                            query(node.getKey(), node.getValue().keySet()),
                             (known, more) -> {
                                 known.putAll(more);
                                 return known;
@@ -58,7 +58,7 @@ final class WireOpenTransactions {
         return all;
     }
 
-    private CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> ask(
+    private CompletableFuture<Map<TopicPartition, CallResult<List<Open>>>> query(
             NodeAddress node, Collection<TopicPartition> partitions) {
         Map<String, TopicRequest> topics = new TreeMap<>();
         partitions.forEach(partition ->
@@ -75,11 +75,11 @@ final class WireOpenTransactions {
                 .handle((response, failure) -> read(response, failure, partitions));
     }
 
-    private static Map<TopicPartition, Answer<List<Open>>> read(
+    private static Map<TopicPartition, CallResult<List<Open>>> read(
             @Nullable DescribeProducersResponseData response,
             @Nullable Throwable failure,
-            Collection<TopicPartition> asked) {
-        Map<TopicPartition, Answer<List<Open>>> answers = new HashMap<>();
+            Collection<TopicPartition> requested) {
+        Map<TopicPartition, CallResult<List<Open>>> responses = new HashMap<>();
         if (response != null) {
             response.topics()
                     .forEach(topic ->
@@ -88,23 +88,24 @@ final class WireOpenTransactions {
                                         var partition =
                                                 new TopicPartition(
                                                         topic.name(), each.partitionIndex());
-                                        answers.put(partition, open(partition, each));
+                                        responses.put(partition, open(partition, each));
                                     }));
         }
         Throwable why = failure == null ? new IllegalStateException("no response") : failure;
-        for (TopicPartition partition : asked) {
-            answers.computeIfAbsent(
-                    partition, missing -> Refusals.unreachable(why, "the leader of " + missing));
+        for (TopicPartition partition : requested) {
+            responses.computeIfAbsent(
+                    partition, missing -> CallErrors.unreachable(why, "the leader of " + missing));
         }
-        return answers;
+        return responses;
     }
 
-    private static Answer<List<Open>> open(TopicPartition partition, PartitionResponse answer) {
-        return Refusals.isError(answer.errorCode())
-                ? Refusals.of(
-                        answer.errorCode(), answer.errorMessage(), "producers of " + partition)
-                : Answer.of(
-                        answer.activeProducers().stream()
+    private static CallResult<List<Open>> open(
+            TopicPartition partition, PartitionResponse response) {
+        return CallErrors.isError(response.errorCode())
+                ? CallErrors.of(
+                        response.errorCode(), response.errorMessage(), "producers of " + partition)
+                : CallResult.of(
+                        response.activeProducers().stream()
                                 .filter(producer -> producer.currentTxnStartOffset() >= 0)
                                 .map(producer ->
                                         new Open(
@@ -116,11 +117,11 @@ final class WireOpenTransactions {
                                 .toList());
     }
 
-    CompletableFuture<Answer<Done>> abort(TopicPartition partition, Open transaction) {
+    CompletableFuture<CallResult<Done>> abort(TopicPartition partition, Open transaction) {
         return switch (leaders.of(partition)) {
-            case Answer.Refused<Leader>(var why) ->
-                    CompletableFuture.completedFuture(Answer.refused(why));
-            case Answer.Given<Leader>(Leader leader) ->
+            case CallResult.Failure<Leader>(var why) ->
+                    CompletableFuture.completedFuture(CallResult.failure(why));
+            case CallResult.Success<Leader>(Leader leader) ->
                     requests.send(
                                     leader.address(),
                                     WirePartitions.READ_LANE,
@@ -130,7 +131,7 @@ final class WireOpenTransactions {
                             .handle((response, failure) ->
                                     failure == null
                                             ? written(partition, response)
-                                            : Refusals.unreachable(
+                                            : CallErrors.unreachable(
                                                     failure, "the leader of " + partition));
         };
     }
@@ -152,7 +153,7 @@ final class WireOpenTransactions {
                                         .setTopics(List.of(topic))));
     }
 
-    private static Answer<Done> written(
+    private static CallResult<Done> written(
             TopicPartition partition, WriteTxnMarkersResponseData response) {
         short code =
                 response.markers()
@@ -162,8 +163,8 @@ final class WireOpenTransactions {
                         .partitions()
                         .getFirst()
                         .errorCode();
-        return Refusals.isError(code)
-                ? Refusals.of(code, null, "ending a transaction in " + partition)
-                : Answer.of(Done.DONE);
+        return CallErrors.isError(code)
+                ? CallErrors.of(code, null, "ending a transaction in " + partition)
+                : CallResult.of(Done.DONE);
     }
 }

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class WireOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Outcome>>> reassign(
+    public CompletableFuture<CallResult<List<Outcome>>> reassign(
             List<Move> moves, boolean mayResize, boolean validateOnly) {
         if (validateOnly && !controller.canValidate()) {
             return unvalidated(moves.stream().map(Move::partition).toList());
@@ -68,24 +68,24 @@ public final class WireOperations implements ClusterOperations {
                 ValidateOnly.in(request, validateOnly),
                 AlterPartitionReassignmentsResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(),
                                         response.errorMessage(),
                                         "reassigning partitions")
-                                : Answer.of(outcomes(response)));
+                                : CallResult.of(outcomes(response)));
     }
 
     /** During an upgrade, a dry run lacks the controller's checks. */
-    private static CompletableFuture<Answer<List<Outcome>>> unvalidated(
+    private static CompletableFuture<CallResult<List<Outcome>>> unvalidated(
             @Nullable List<TopicPartition> partitions) {
         return CompletableFuture.completedFuture(
                 partitions == null
-                        ? Answer.refused(
+                        ? CallResult.failure(
                                 ErrorCode.UNSUPPORTED_VERSION,
                                 "A plan for all partitions requires %s level %d. List the partitions, or raise the level."
                                         .formatted(RulesLevels.FEATURE, RulesLevels.VALIDATE_ONLY))
-                        : Answer.of(
+                        : CallResult.of(
                                 partitions.stream().map(each -> new Outcome(each, null)).toList()));
     }
 
@@ -105,7 +105,7 @@ public final class WireOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Outcome>>> electLeaders(
+    public CompletableFuture<CallResult<List<Outcome>>> electLeaders(
             boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly) {
         if (validateOnly && !controller.canValidate()) {
             return unvalidated(partitions);
@@ -130,9 +130,9 @@ public final class WireOperations implements ClusterOperations {
                 ValidateOnly.in(request, validateOnly),
                 ElectLeadersResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(response.errorCode(), null, "electing leaders")
-                                : Answer.of(outcomes(response)));
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(response.errorCode(), null, "electing leaders")
+                                : CallResult.of(outcomes(response)));
     }
 
     private static List<Outcome> outcomes(ElectLeadersResponseData response) {
@@ -151,7 +151,7 @@ public final class WireOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> unregister(int nodeId) {
+    public CompletableFuture<CallResult<Done>> unregister(int nodeId) {
         return controller.send(
                 new UnregisterBrokerRequestData().setBrokerId(nodeId),
                 UnregisterBrokerResponseData.class,
@@ -161,7 +161,7 @@ public final class WireOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<Quorum>> describeQuorum() {
+    public CompletableFuture<CallResult<Quorum>> describeQuorum() {
         var log =
                 new DescribeQuorumRequestData.TopicData()
                         .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME)
@@ -173,14 +173,14 @@ public final class WireOperations implements ClusterOperations {
                 new DescribeQuorumRequestData().setTopics(List.of(log)),
                 DescribeQuorumResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(), response.errorMessage(), "the quorum")
-                                : Answer.of(quorum(response)));
+                                : CallResult.of(quorum(response)));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> addVoter(int id, String host, int port) {
+    public CompletableFuture<CallResult<Done>> addVoter(int id, String host, int port) {
         var request =
                 new AddRaftVoterRequestData()
                         .setClusterId(null)
@@ -201,7 +201,7 @@ public final class WireOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> removeVoter(int id) {
+    public CompletableFuture<CallResult<Done>> removeVoter(int id) {
         return controller.send(
                 new RemoveRaftVoterRequestData().setClusterId(null).setVoterId(id),
                 RemoveRaftVoterResponseData.class,
@@ -234,14 +234,14 @@ public final class WireOperations implements ClusterOperations {
     private static Outcome outcome(
             String topic, int partition, short code, @Nullable String message) {
         var name = new TopicPartition(topic, partition);
-        if (!Refusals.isError(code)) {
+        if (!CallErrors.isError(code)) {
             return new Outcome(name, null);
         }
-        Answer<Done> refused = Refusals.of(code, message, topic + "-" + partition);
-        Rejected why =
-                refused instanceof Answer.Refused<Done> said
-                        ? said.rejected()
-                        : new Rejected(ErrorCode.UNKNOWN_SERVER_ERROR, "error " + code);
+        CallResult<Done> rejected = CallErrors.of(code, message, topic + "-" + partition);
+        Rejection why =
+                rejected instanceof CallResult.Failure<Done> failure
+                        ? failure.rejected()
+                        : new Rejection(ErrorCode.UNKNOWN_SERVER_ERROR, "error " + code);
         return new Outcome(name, why);
     }
 }

@@ -1,16 +1,16 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
@@ -43,9 +43,9 @@ public final class WirePartitions
      * A broker rejects an acks=0 request by closing the connection, which must not fail other
      * pending requests.
      */
-    private static final int UNANSWERED_LANE = READ_LANE + 1;
+    private static final int NO_RESPONSE_LANE = READ_LANE + 1;
 
-    private static final int FIRST_FETCH_LANE = UNANSWERED_LANE + 1;
+    private static final int FIRST_FETCH_LANE = NO_RESPONSE_LANE + 1;
 
     /** How much longer a request may take than the wait time that it specifies. */
     static final int GRACE_MS = 5_000;
@@ -76,10 +76,10 @@ public final class WirePartitions
     }
 
     @Override
-    public CompletableFuture<Answer<Produced>> produce(
-            TopicPartition partition, ByteBuffer batch, Acks acks, int timeoutMs) {
-        if (acks == Acks.NONE) {
-            return produceUnanswered(partition, batch, timeoutMs);
+    public CompletableFuture<CallResult<Produced>> produce(
+            TopicPartition partition, ByteBuffer batch, ProduceAcks acks, int timeoutMs) {
+        if (acks == ProduceAcks.NONE) {
+            return produceWithoutResponse(partition, batch, timeoutMs);
         }
         return toLeader(
                 partition,
@@ -95,30 +95,30 @@ public final class WirePartitions
     }
 
     @Override
-    public CompletableFuture<Answer<AppendOutcome>> appendIf(
+    public CompletableFuture<CallResult<AppendOutcome>> appendIf(
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs) {
         return conditions.appendIf(partition, batch, condition, timeoutMs);
     }
 
     /** With acks=0, the batch counts as produced when its last byte is written. */
-    private CompletableFuture<Answer<Produced>> produceUnanswered(
+    private CompletableFuture<CallResult<Produced>> produceWithoutResponse(
             TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         return leaders.of(partition)
                 .thenRequest(leader ->
-                        client.sendUnanswered(
+                        client.sendOneWay(
                                         leader.address(),
-                                        UNANSWERED_LANE,
+                                        NO_RESPONSE_LANE,
                                         produceRequest(
                                                 partition,
                                                 leader,
                                                 batch,
-                                                Acks.NONE.code(),
+                                                ProduceAcks.NONE.code(),
                                                 timeoutMs),
                                         timeoutMs)
                                 .handle((_, failure) ->
                                         failure == null
-                                                ? Answer.of(new Produced(-1, -1))
-                                                : Refusals.unreachable(
+                                                ? CallResult.of(new Produced(-1, -1))
+                                                : CallErrors.unreachable(
                                                         failure, "the leader of " + partition)));
     }
 
@@ -131,28 +131,29 @@ public final class WirePartitions
         var ofTopic =
                 new ProduceRequestData.TopicProduceData()
                         .setName(partition.topic())
-                        .setTopicId(Ids.wire(leader.topicId()))
+                        .setTopicId(WireIds.wire(leader.topicId()))
                         .setPartitionData(List.of(ofPartition));
         var topics = new ProduceRequestData.TopicProduceDataCollection();
         topics.add(ofTopic);
         return new ProduceRequestData().setAcks(acks).setTimeoutMs(timeoutMs).setTopicData(topics);
     }
 
-    static Answer<Produced> produced(ProduceResponseData response, TopicPartition partition) {
-        var answer = response.responses().iterator().next().partitionResponses().getFirst();
-        return Refusals.isError(answer.errorCode())
-                ? Refusals.of(answer.errorCode(), answer.errorMessage(), "writing to " + partition)
-                : Answer.of(new Produced(answer.baseOffset(), answer.logAppendTimeMs()));
+    static CallResult<Produced> produced(ProduceResponseData response, TopicPartition partition) {
+        var result = response.responses().iterator().next().partitionResponses().getFirst();
+        return CallErrors.isError(result.errorCode())
+                ? CallErrors.of(
+                        result.errorCode(), result.errorMessage(), "writing to " + partition)
+                : CallResult.of(new Produced(result.baseOffset(), result.logAppendTimeMs()));
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
         return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetch(
+    public CompletableFuture<CallResult<Fetched>> fetch(
             TopicPartition partition,
             long offset,
             int maxBytes,
@@ -162,31 +163,31 @@ public final class WirePartitions
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+    public CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs) {
         return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Answer<Long>> offset(
+    public CompletableFuture<CallResult<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation isolation) {
         return offsets(List.of(partition), timestampMs, isolation)
                 .thenApply(all -> Objects.requireNonNull(all.get(partition)));
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs) {
         return offsets(partitions, timestampMs, Isolation.UNCOMMITTED);
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
-        return manyOffsets.ask(partitions, timestampMs, isolation);
+        return manyOffsets.query(partitions, timestampMs, isolation);
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<Long>>> deleteBefore(
+    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> deleteBefore(
             Map<TopicPartition, Long> firstKept) {
         return deletions.deleteBefore(firstKept);
     }
@@ -196,13 +197,13 @@ public final class WirePartitions
         return new WireDeletions(requests, leaders);
     }
 
-    private <R extends ApiMessage, T> CompletableFuture<Answer<T>> toLeader(
+    private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> toLeader(
             TopicPartition partition,
             Function<Leader, ApiMessage> request,
             int lane,
             int timeoutMs,
             Class<R> responseType,
-            BiFunction<R, TopicPartition, Answer<T>> read) {
+            BiFunction<R, TopicPartition, CallResult<T>> read) {
         return leaders.of(partition)
                 .thenRequest(leader ->
                         client.send(
@@ -215,14 +216,14 @@ public final class WirePartitions
                                         read(response, failure, partition, read)));
     }
 
-    private static <R, T> Answer<T> read(
+    private static <R, T> CallResult<T> read(
             @Nullable R response,
             @Nullable Throwable failure,
             TopicPartition partition,
-            BiFunction<R, TopicPartition, Answer<T>> read) {
+            BiFunction<R, TopicPartition, CallResult<T>> read) {
         if (response == null) {
             Throwable cause = failure == null ? new IllegalStateException("no response") : failure;
-            return Refusals.unreachable(cause, "the leader of " + partition);
+            return CallErrors.unreachable(cause, "the leader of " + partition);
         }
         return read.apply(response, partition);
     }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.AccessAdmin.User;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.AccessDescriptions;
@@ -39,8 +39,8 @@ final class WirePasswords {
         this.controller = controller;
     }
 
-    CompletableFuture<Answer<List<User>>> users() {
-        return requests.answerHere(
+    CompletableFuture<CallResult<List<User>>> users() {
+        return requests.handleLocally(
                         new DescribeUserScramCredentialsRequestData().setUsers(null),
                         DescribeUserScramCredentialsResponseData.class,
                         request ->
@@ -48,10 +48,10 @@ final class WirePasswords {
                                         (DescribeUserScramCredentialsRequestData) request,
                                         requests.image().access()))
                 .thenApply(response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(), response.errorMessage(), "the users")
-                                : Answer.of(
+                                : CallResult.of(
                                         response.results().stream()
                                                 .map(WirePasswords::user)
                                                 .toList()));
@@ -65,7 +65,7 @@ final class WirePasswords {
                         .toList());
     }
 
-    CompletableFuture<Answer<Done>> set(String user, String password) {
+    CompletableFuture<CallResult<Done>> set(String user, String password) {
         var upsertions = new ArrayList<ScramCredentialUpsertion>();
         try {
             for (ScramMechanism mechanism : MECHANISMS) {
@@ -82,14 +82,14 @@ final class WirePasswords {
             }
         } catch (GeneralSecurityException unusable) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.UNACCEPTABLE_CREDENTIAL,
                             "the password of " + user + " cannot be hashed: choose another"));
         }
         return send(new AlterUserScramCredentialsRequestData().setUpsertions(upsertions), user);
     }
 
-    CompletableFuture<Answer<Done>> delete(String user) {
+    CompletableFuture<CallResult<Done>> delete(String user) {
         List<ScramCredentialDeletion> deletions =
                 requests.image().access().credentials(user).keySet().stream()
                         .map(mechanism ->
@@ -100,12 +100,12 @@ final class WirePasswords {
                         .toList();
         return deletions.isEmpty()
                 ? CompletableFuture.completedFuture(
-                        Answer.refused(
+                        CallResult.failure(
                                 ErrorCode.RESOURCE_NOT_FOUND, "user " + user + " has no password"))
                 : send(new AlterUserScramCredentialsRequestData().setDeletions(deletions), user);
     }
 
-    private CompletableFuture<Answer<Done>> send(
+    private CompletableFuture<CallResult<Done>> send(
             AlterUserScramCredentialsRequestData request, String user) {
         return controller.send(
                 request,

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.link.GroupDirectory;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.GroupAdmin;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.link.WorkQueue.Listed;
 import io.taffrail.kernel.access.Access;
@@ -26,21 +26,21 @@ record WireQueueDirectory(NodeRequests requests, QueueWatches watches)
     }
 
     @Override
-    public CompletableFuture<Answer<List<Listed>>> list(Access user) {
+    public CompletableFuture<CallResult<List<Listed>>> list(Access user) {
         return WireQueueLeaders.retried(
                 () ->
-                        new WireGroupDirectory(requests)
+                        new WireGroupAdmin(requests)
                                 .list(true)
-                                .thenCompose(answer ->
-                                        answer.thenRequest(groups -> queuesOf(groups, user))),
-                answer -> answer.fold(_ -> false, WireQueueLeaders::isTransient));
+                                .thenCompose(response ->
+                                        response.thenRequest(groups -> queuesOf(groups, user))),
+                response -> response.fold(_ -> false, WireQueueLeaders::isTransient));
     }
 
-    private CompletableFuture<Answer<List<Listed>>> queuesOf(
-            List<GroupDirectory.Listed> groups, Access user) {
-        CompletableFuture<Answer<List<Listed>>> all =
-                CompletableFuture.completedFuture(Answer.of(List.of()));
-        for (GroupDirectory.Listed group : groups) {
+    private CompletableFuture<CallResult<List<Listed>>> queuesOf(
+            List<GroupAdmin.Listed> groups, Access user) {
+        CompletableFuture<CallResult<List<Listed>>> all =
+                CompletableFuture.completedFuture(CallResult.of(List.of()));
+        for (GroupAdmin.Listed group : groups) {
             if (!DeadLetter.isRedriveGroup(group.group())
                     && user.allows(Operation.DESCRIBE, ResourceKind.GROUP, group.group())) {
                 all = all.thenCombine(queuesOf(group, user), WireQueueDirectory::merged);
@@ -49,8 +49,8 @@ record WireQueueDirectory(NodeRequests requests, QueueWatches watches)
         return all;
     }
 
-    private static Answer<List<Listed>> merged(
-            Answer<List<Listed>> one, Answer<List<Listed>> other) {
+    private static CallResult<List<Listed>> merged(
+            CallResult<List<Listed>> one, CallResult<List<Listed>> other) {
         return one.flatMap(first ->
                 other.map(second ->
                         Stream.concat(first.stream(), second.stream())
@@ -60,25 +60,25 @@ record WireQueueDirectory(NodeRequests requests, QueueWatches watches)
                                 .toList()));
     }
 
-    private CompletableFuture<Answer<List<Listed>>> queuesOf(
-            GroupDirectory.Listed group, Access user) {
+    private CompletableFuture<CallResult<List<Listed>>> queuesOf(
+            GroupAdmin.Listed group, Access user) {
         String id = group.group();
         var allTopics = new DescribeShareGroupOffsetsRequestGroup().setGroupId(id).setTopics(null);
-        return new Coordinators(requests)
-                .ask(
+        return new CoordinatorCalls(requests)
+                .send(
                         id,
                         new DescribeShareGroupOffsetsRequestData().setGroups(List.of(allTopics)),
                         DescribeShareGroupOffsetsResponseData.class,
                         response -> {
                             var described = response.groups().getFirst();
-                            if (Refusals.isError(described.errorCode())) {
-                                return Refusals.of(
+                            if (CallErrors.isError(described.errorCode())) {
+                                return CallErrors.of(
                                         described.errorCode(),
                                         described.errorMessage(),
                                         "group " + id);
                             }
                             boolean hasMembers = !group.state().equals("Empty");
-                            return Answer.of(
+                            return CallResult.of(
                                     described.topics().stream()
                                             .map(each ->
                                                     new Listed(each.topicName(), id, hasMembers))

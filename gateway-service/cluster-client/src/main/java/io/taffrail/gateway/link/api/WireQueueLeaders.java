@@ -1,11 +1,11 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
@@ -78,7 +78,7 @@ final class WireQueueLeaders implements QueueLeaders {
                                 : CompletableFuture.completedFuture(result));
     }
 
-    static boolean isTransient(@Nullable Rejected error) {
+    static boolean isTransient(@Nullable Rejection error) {
         return error != null
                 && error.reason().isRetriable()
                 && error.reason() != ErrorCode.THROTTLING_QUOTA_EXCEEDED;
@@ -105,9 +105,9 @@ final class WireQueueLeaders implements QueueLeaders {
         for (int i = 0; i < results.length; i++) {
             int at = i;
             if (isTransient(results[at].error())) {
-                Answer<Leader> leader =
+                CallResult<Leader> leader =
                         topic == null
-                                ? Answer.refused(
+                                ? CallResult.failure(
                                         ErrorCode.UNKNOWN_TOPIC_ID, "the topic was deleted")
                                 : leaders.of(
                                         new TopicPartition(
@@ -134,7 +134,7 @@ final class WireQueueLeaders implements QueueLeaders {
                                     results[places.get(i)] =
                                             response != null
                                                     ? response.results().get(i)
-                                                    : Refusals.<QueueResult>unreachable(
+                                                    : CallErrors.<QueueResult>unreachable(
                                                                     failure, "the leader")
                                                             .fold(
                                                                     Function.identity(),

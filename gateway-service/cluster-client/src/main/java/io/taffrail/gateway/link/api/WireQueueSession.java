@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import static io.taffrail.gateway.link.api.WireQueueLeaders.stopwatchMs;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.QueueSession;
@@ -13,8 +13,8 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.Holding;
 import io.taffrail.protocol.wire.QueueCommand;
@@ -44,13 +44,13 @@ final class WireQueueSession implements QueueSession {
 
     private static final SecureRandom TOKENS = new SecureRandom();
 
-    private record Wanted(TopicImage topic, int records, int bytes, long lockMs) {}
+    private record FetchOptions(TopicImage topic, int records, int bytes, long lockMs) {}
 
     private final NodeRequests requests;
     private final WireWorkQueue queue;
     private final String group;
     private final int limit;
-    private final Supplier<Answer<Done>> onMissing;
+    private final Supplier<CallResult<Done>> onMissing;
     private final long id = TOKENS.nextLong();
     private final AtomicLong commands = new AtomicLong();
     private final EstimatedLocks estimated = new EstimatedLocks();
@@ -63,7 +63,7 @@ final class WireQueueSession implements QueueSession {
             WireWorkQueue queue,
             String group,
             int limit,
-            Supplier<Answer<Done>> onMissing) {
+            Supplier<CallResult<Done>> onMissing) {
         this.requests = requests;
         this.queue = queue;
         this.group = group;
@@ -72,28 +72,28 @@ final class WireQueueSession implements QueueSession {
     }
 
     @Override
-    public Answer<Received> receive(int recordsMax, int bytesMax, long lockMs) {
+    public CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs) {
         return queue.topic(Operation.READ, Operation.READ)
-                .flatMap(topic -> receive(new Wanted(topic, recordsMax, bytesMax, lockMs)));
+                .flatMap(topic -> receive(new FetchOptions(topic, recordsMax, bytesMax, lockMs)));
     }
 
-    private Answer<Received> receive(Wanted wanted) {
-        List<Rejected> errors = new ArrayList<>();
-        Received received = fetchFromAny(wanted, errors);
+    private CallResult<Received> receive(FetchOptions options) {
+        List<Rejection> errors = new ArrayList<>();
+        Received received = fetchFromAny(options, errors);
         if (errors.stream().anyMatch(each -> each.reason() == ErrorCode.GROUP_ID_NOT_FOUND)) {
             errors.clear();
             onMissing.get().accept(_ -> {}, errors::add);
             if (errors.isEmpty() && received.parts().isEmpty()) {
-                received = fetchFromAny(wanted, errors);
+                received = fetchFromAny(options, errors);
             }
         }
         return received.parts().isEmpty() && !errors.isEmpty()
-                ? Answer.refused(errors.getFirst())
-                : Answer.of(received);
+                ? CallResult.failure(errors.getFirst())
+                : CallResult.of(received);
     }
 
-    private Received fetchFromAny(Wanted wanted, List<Rejected> errors) {
-        var leaders = QueueAddress.all(requests, group, wanted.topic, errors::add);
+    private Received fetchFromAny(FetchOptions options, List<Rejection> errors) {
+        var leaders = QueueAddress.all(requests, group, options.topic, errors::add);
         var order = new ArrayList<>(leaders.entrySet());
         Collections.rotate(order, ThreadLocalRandom.current().nextInt());
         for (QueueAddress address : List.copyOf(reported.keySet())) {
@@ -105,7 +105,7 @@ final class WireQueueSession implements QueueSession {
             }
         }
         for (var leader : order) {
-            Received received = fetch(leader.getKey(), leader.getValue(), wanted, errors);
+            Received received = fetch(leader.getKey(), leader.getValue(), options, errors);
             if (!received.parts().isEmpty()) {
                 return received;
             }
@@ -114,26 +114,29 @@ final class WireQueueSession implements QueueSession {
     }
 
     private Received fetch(
-            QueueAddress address, List<Integer> partitions, Wanted wanted, List<Rejected> errors) {
+            QueueAddress address,
+            List<Integer> partitions,
+            FetchOptions options,
+            List<Rejection> errors) {
         long token = TOKENS.nextLong();
         long requestedMs = stopwatchMs();
         var request =
-                address.request(partitions, token, wanted.lockMs)
-                        .setMaxRecords(wanted.records)
-                        .setMaxBytes(wanted.bytes);
-        Answer<ShareFetchResponseData> result = exchange(address, request);
-        if (!(result instanceof Answer.Given<ShareFetchResponseData>(var response))) {
+                address.request(partitions, token, options.lockMs)
+                        .setMaxRecords(options.records)
+                        .setMaxBytes(options.bytes);
+        CallResult<ShareFetchResponseData> result = exchange(address, request);
+        if (!(result instanceof CallResult.Success<ShareFetchResponseData>(var response))) {
             result.accept(_ -> {}, errors::add);
             return Received.NOTHING;
         }
         List<Received.Part> parts = new ArrayList<>();
         for (var data : QueueAddress.partitions(response)) {
-            if (Refusals.isError(data.errorCode())) {
-                Refusals.of(data.errorCode(), data.errorMessage(), "receiving")
+            if (CallErrors.isError(data.errorCode())) {
+                CallErrors.of(data.errorCode(), data.errorMessage(), "receiving")
                         .accept(_ -> {}, errors::add);
             }
             if (!data.acquiredRecords().isEmpty()) {
-                parts.add(part(wanted.topic, token, data));
+                parts.add(part(options.topic, token, data));
             }
         }
         var received = new Received(parts, response.acquisitionLockTimeoutMs());
@@ -149,7 +152,7 @@ final class WireQueueSession implements QueueSession {
     }
 
     /** Sends a fetch in the worker's session, and records the leader's report. */
-    private Answer<ShareFetchResponseData> exchange(
+    private CallResult<ShareFetchResponseData> exchange(
             QueueAddress address, ShareFetchRequestData request) {
         boolean isOpen = reported.remove(address) != null;
         Holding elsewhere = holding();
@@ -159,9 +162,9 @@ final class WireQueueSession implements QueueSession {
             new WorkerSession(id, Step.FETCH, room, elsewhere.records() > 0, commands.get())
                     .addTo(request);
         }
-        Answer<ShareFetchResponseData> result = send(address, request).join();
+        CallResult<ShareFetchResponseData> result = send(address, request).join();
         Holding holding =
-                result instanceof Answer.Given<ShareFetchResponseData>(var response)
+                result instanceof CallResult.Success<ShareFetchResponseData>(var response)
                         ? Holding.of(response)
                         : null;
         if (holding != null && !holding.equals(Holding.NOTHING)) {
@@ -171,7 +174,7 @@ final class WireQueueSession implements QueueSession {
     }
 
     /** Uses the same connection as settlements, so that closing the session cannot overtake one. */
-    private CompletableFuture<Answer<ShareFetchResponseData>> send(
+    private CompletableFuture<CallResult<ShareFetchResponseData>> send(
             QueueAddress address, ShareFetchRequestData request) {
         return address.send(requests, WireQueueLeaders.lane(group, address.topicId()), request);
     }

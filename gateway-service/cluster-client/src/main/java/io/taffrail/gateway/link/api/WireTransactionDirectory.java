@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
@@ -9,7 +9,7 @@ import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.wire.AbortTarget;
 import java.util.ArrayList;
@@ -41,73 +41,74 @@ final class WireTransactionDirectory implements TransactionDirectory {
     private static final int LANE = -1;
 
     private final NodeRequests requests;
-    private final Coordinators coordinators;
+    private final CoordinatorCalls coordinators;
     private final WireOpenTransactions open;
 
     WireTransactionDirectory(NodeRequests requests) {
         this.requests = requests;
-        this.coordinators = new Coordinators(requests);
+        this.coordinators = new CoordinatorCalls(requests);
         this.open = new WireOpenTransactions(requests);
     }
 
     @Override
-    public CompletableFuture<Answer<List<Listed>>> list(Wanted wanted) {
-        return coordinators.retrying(() -> listOnce(wanted));
+    public CompletableFuture<CallResult<List<Listed>>> list(Filter filter) {
+        return coordinators.retrying(() -> listOnce(filter));
     }
 
-    private CompletableFuture<Answer<List<Listed>>> listOnce(Wanted wanted) {
-        CompletableFuture<Answer<List<Listed>>> all =
-                CompletableFuture.completedFuture(Answer.of(List.of()));
-        if (!isAnyKnown()) {
+    private CompletableFuture<CallResult<List<Listed>>> listOnce(Filter filter) {
+        CompletableFuture<CallResult<List<Listed>>> all =
+                CompletableFuture.completedFuture(CallResult.of(List.of()));
+        if (!hasStateTopic()) {
             return all;
         }
         for (NodeImage gateway : requests.image().gateways()) {
             if (Listeners.kafkaEndpoint(gateway) != null) {
-                all = all.thenCombine(list(gateway, wanted), WireTransactionDirectory::both);
+                all = all.thenCombine(list(gateway, filter), WireTransactionDirectory::both);
             }
         }
         return all;
     }
 
     /** The transaction state topic is created for the first transactional id. */
-    private boolean isAnyKnown() {
+    private boolean hasStateTopic() {
         return requests.image().topic(CoordinatedTopics.TRANSACTION_STATE) != null;
     }
 
     /** Fails if either part failed, because a partial list would look complete. */
-    private static Answer<List<Listed>> both(Answer<List<Listed>> one, Answer<List<Listed>> other) {
-        if (one instanceof Answer.Given<List<Listed>>(var first)
-                && other instanceof Answer.Given<List<Listed>>(var second)) {
+    private static CallResult<List<Listed>> both(
+            CallResult<List<Listed>> one, CallResult<List<Listed>> other) {
+        if (one instanceof CallResult.Success<List<Listed>>(var first)
+                && other instanceof CallResult.Success<List<Listed>>(var second)) {
             List<Listed> joined = new ArrayList<>(first);
             joined.addAll(second);
-            return Answer.of(joined);
+            return CallResult.of(joined);
         }
-        return one instanceof Answer.Refused<List<Listed>> ? one : other;
+        return one instanceof CallResult.Failure<List<Listed>> ? one : other;
     }
 
-    private CompletableFuture<Answer<List<Listed>>> list(NodeImage gateway, Wanted wanted) {
+    private CompletableFuture<CallResult<List<Listed>>> list(NodeImage gateway, Filter filter) {
         var request =
                 new ListTransactionsRequestData()
-                        .setStateFilters(wanted.states())
-                        .setProducerIdFilters(wanted.producerIds())
-                        .setDurationFilter(wanted.longerThanMs())
-                        .setTransactionalIdPattern(wanted.idPattern());
-        return coordinators.ask(
+                        .setStateFilters(filter.states())
+                        .setProducerIdFilters(filter.producerIds())
+                        .setDurationFilter(filter.longerThanMs())
+                        .setTransactionalIdPattern(filter.idPattern());
+        return coordinators.send(
                 gateway,
                 request,
                 ListTransactionsResponseData.class,
                 response -> {
                     if (!response.unknownStateFilters().isEmpty()) {
-                        return Answer.refused(
+                        return CallResult.failure(
                                 ErrorCode.INVALID_REQUEST,
                                 "unknown state " + response.unknownStateFilters());
                     }
-                    return Refusals.isError(response.errorCode())
-                            ? Refusals.of(
+                    return CallErrors.isError(response.errorCode())
+                            ? CallErrors.of(
                                     response.errorCode(),
                                     null,
                                     "transactions of gateway " + gateway.id())
-                            : Answer.of(
+                            : CallResult.of(
                                     response.transactionStates().stream()
                                             .map(each ->
                                                     new Listed(
@@ -119,32 +120,36 @@ final class WireTransactionDirectory implements TransactionDirectory {
     }
 
     @Override
-    public CompletableFuture<Map<String, Answer<Description>>> describe(Collection<String> ids) {
+    public CompletableFuture<Map<String, CallResult<Description>>> describe(
+            Collection<String> ids) {
         return coordinators.retrying(
                 () -> describeOnce(ids),
-                all -> all.values().stream().anyMatch(Coordinators::isTemporary));
+                all -> all.values().stream().anyMatch(CoordinatorCalls::isTemporary));
     }
 
-    private CompletableFuture<Map<String, Answer<Description>>> describeOnce(
+    private CompletableFuture<Map<String, CallResult<Description>>> describeOnce(
             Collection<String> ids) {
-        Map<String, Answer<Description>> answers = new LinkedHashMap<>();
+        Map<String, CallResult<Description>> responses = new LinkedHashMap<>();
         Map<NodeImage, List<String>> byGateway = new HashMap<>();
         for (String id : ids) {
             NodeImage gateway = coordinator(id);
-            if (!isAnyKnown()) {
-                answers.put(
+            if (!hasStateTopic()) {
+                responses.put(
                         id,
-                        Answer.refused(
+                        CallResult.failure(
                                 ErrorCode.TRANSACTIONAL_ID_NOT_FOUND,
                                 "transactional id " + id + " does not exist"));
             } else if (gateway == null) {
-                answers.put(id, Answer.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, silence(id)));
+                responses.put(
+                        id,
+                        CallResult.failure(
+                                ErrorCode.COORDINATOR_NOT_AVAILABLE, noCoordinatorMessage(id)));
             } else {
                 byGateway.computeIfAbsent(gateway, _ -> new ArrayList<>()).add(id);
             }
         }
-        CompletableFuture<Map<String, Answer<Description>>> all =
-                CompletableFuture.completedFuture(answers);
+        CompletableFuture<Map<String, CallResult<Description>>> all =
+                CompletableFuture.completedFuture(responses);
         for (var each : byGateway.entrySet()) {
             all =
                     all.thenCombine(
@@ -159,38 +164,39 @@ final class WireTransactionDirectory implements TransactionDirectory {
 
     private @Nullable NodeImage coordinator(String id) {
         MetadataImage image = requests.image();
-        PartitionImage shard = CoordinatorShards.shardOfTransaction(id, image);
-        return shard == null ? null : image.node(shard.coordinator());
+        PartitionImage coordinatorPartition =
+                CoordinatorPartitioner.partitionOfTransaction(id, image);
+        return coordinatorPartition == null ? null : image.node(coordinatorPartition.coordinator());
     }
 
-    private static String silence(String id) {
+    private static String noCoordinatorMessage(String id) {
         return "no coordinator is available for transactional id " + id;
     }
 
-    private CompletableFuture<Map<String, Answer<Description>>> describe(
+    private CompletableFuture<Map<String, CallResult<Description>>> describe(
             NodeImage gateway, List<String> ids) {
         return coordinators
-                .ask(
+                .send(
                         gateway,
                         new DescribeTransactionsRequestData().setTransactionalIds(ids),
                         DescribeTransactionsResponseData.class,
-                        response -> Answer.of(response.transactionStates()))
-                .thenApply(answer -> {
-                    Map<String, Answer<Description>> described = new HashMap<>();
-                    switch (answer) {
-                        case Answer.Given<List<TransactionState>>(var states) ->
+                        response -> CallResult.of(response.transactionStates()))
+                .thenApply(result -> {
+                    Map<String, CallResult<Description>> described = new HashMap<>();
+                    switch (result) {
+                        case CallResult.Success<List<TransactionState>>(var states) ->
                                 states.forEach(each ->
                                         described.put(each.transactionalId(), description(each)));
-                        case Answer.Refused<List<TransactionState>>(var why) ->
-                                ids.forEach(id -> described.put(id, Answer.refused(why)));
+                        case CallResult.Failure<List<TransactionState>>(var why) ->
+                                ids.forEach(id -> described.put(id, CallResult.failure(why)));
                     }
                     return described;
                 });
     }
 
-    private static Answer<Description> description(TransactionState state) {
-        if (Refusals.isError(state.errorCode())) {
-            return Refusals.of(
+    private static CallResult<Description> description(TransactionState state) {
+        if (CallErrors.isError(state.errorCode())) {
+            return CallErrors.of(
                     state.errorCode(), null, "transactional id " + state.transactionalId());
         }
         List<TopicPartition> partitions = new ArrayList<>();
@@ -199,7 +205,7 @@ final class WireTransactionDirectory implements TransactionDirectory {
                         topic.partitions()
                                 .forEach(number ->
                                         partitions.add(new TopicPartition(topic.topic(), number))));
-        return Answer.of(
+        return CallResult.of(
                 new Description(
                         state.transactionalId(),
                         state.transactionState(),
@@ -211,18 +217,18 @@ final class WireTransactionDirectory implements TransactionDirectory {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> abort(Description transaction) {
+    public CompletableFuture<CallResult<Done>> abort(Description transaction) {
         return coordinators.retrying(() -> abortOnce(transaction));
     }
 
-    private CompletableFuture<Answer<Done>> abortOnce(Description transaction) {
+    private CompletableFuture<CallResult<Done>> abortOnce(Description transaction) {
         String id = transaction.id();
         var target =
                 new AbortTarget(
                         transaction.producerId(),
                         (short) transaction.producerEpoch(),
                         transaction.startMs());
-        return coordinators.ask(
+        return coordinators.send(
                 coordinator(id),
                 "transactional id " + id,
                 LANE,
@@ -232,22 +238,22 @@ final class WireTransactionDirectory implements TransactionDirectory {
                                 .setTransactionTimeoutMs(TIMEOUT_MS)),
                 InitProducerIdResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(),
                                         null,
                                         "aborting the transaction of " + id)
-                                : Answer.of(Done.DONE));
+                                : CallResult.of(Done.DONE));
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> openIn(
+    public CompletableFuture<Map<TopicPartition, CallResult<List<Open>>>> openIn(
             Collection<TopicPartition> partitions) {
         return open.in(partitions);
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> abort(TopicPartition partition, Open transaction) {
+    public CompletableFuture<CallResult<Done>> abort(TopicPartition partition, Open transaction) {
         return open.abort(partition, transaction);
     }
 }

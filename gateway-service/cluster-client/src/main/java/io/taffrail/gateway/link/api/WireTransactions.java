@@ -1,12 +1,12 @@
 package io.taffrail.gateway.link.api;
 
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
 import io.taffrail.gateway.link.api.Leaders.Leader;
@@ -14,7 +14,7 @@ import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.wire.MarkersAwaited;
 import java.nio.ByteBuffer;
@@ -62,40 +62,40 @@ final class WireTransactions implements Transactions {
 
     private final NodeRequests requests;
     private final Leaders leaders;
-    private final Coordinators coordinators;
+    private final CoordinatorCalls coordinators;
     private CompletableFuture<Void> creation = CompletableFuture.completedFuture(null);
 
     WireTransactions(NodeRequests requests) {
         this.requests = requests;
         this.leaders = new Leaders(requests::image);
-        this.coordinators = new Coordinators(requests);
+        this.coordinators = new CoordinatorCalls(requests);
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> begin(
+    public CompletableFuture<CallResult<ProducerIdentity>> begin(
             String transactionalId, int timeoutMs) {
         var request =
                 new InitProducerIdRequestData()
                         .setTransactionalId(transactionalId)
                         .setTransactionTimeoutMs(timeoutMs);
-        return ask(
+        return sendToCoordinator(
                 transactionalId,
                 request,
                 InitProducerIdResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(),
                                         null,
                                         "initializing transactional id " + transactionalId)
-                                : Answer.of(
+                                : CallResult.of(
                                         new ProducerIdentity(
                                                 response.producerId(), response.producerEpoch())));
     }
 
     /** Uses the inter-node request version, which leaves authorization to the sender. */
     @Override
-    public CompletableFuture<Answer<Done>> add(
+    public CompletableFuture<CallResult<Done>> add(
             String transactionalId,
             ProducerIdentity producer,
             Collection<TopicPartition> partitions) {
@@ -115,26 +115,26 @@ final class WireTransactions implements Transactions {
                         .setProducerId(producer.id())
                         .setProducerEpoch(producer.epoch())
                         .setTopics(topics));
-        return ask(
+        return sendToCoordinator(
                 transactionalId,
                 new AddPartitionsToTxnRequestData().setTransactions(transactions),
                 AddPartitionsToTxnResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(),
                                         null,
                                         "adding to a transaction of " + transactionalId)
-                                : Answer.of(Done.DONE));
+                                : CallResult.of(Done.DONE));
     }
 
     @Override
-    public CompletableFuture<Answer<Produced>> produce(
+    public CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         return switch (leaders.of(partition)) {
-            case Answer.Refused<Leader>(var rejected) ->
-                    CompletableFuture.completedFuture(Answer.refused(rejected));
-            case Answer.Given<Leader>(Leader leader) ->
+            case CallResult.Failure<Leader>(var rejected) ->
+                    CompletableFuture.completedFuture(CallResult.failure(rejected));
+            case CallResult.Success<Leader>(Leader leader) ->
                     requests.send(
                                     leader.address(),
                                     lane(FIRST_PRODUCE_LANE, transactionalId),
@@ -142,7 +142,7 @@ final class WireTransactions implements Transactions {
                                                     partition,
                                                     leader,
                                                     batch,
-                                                    Acks.ALL.code(),
+                                                    ProduceAcks.ALL.code(),
                                                     timeoutMs)
                                             .setTransactionalId(transactionalId),
                                     timeoutMs + WirePartitions.GRACE_MS,
@@ -150,13 +150,13 @@ final class WireTransactions implements Transactions {
                             .handle((response, failure) ->
                                     failure == null
                                             ? WirePartitions.produced(response, partition)
-                                            : Refusals.unreachable(
+                                            : CallErrors.unreachable(
                                                     failure, "the leader of " + partition));
         };
     }
 
     @Override
-    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    public CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity producer,
             String group,
@@ -165,7 +165,7 @@ final class WireTransactions implements Transactions {
     }
 
     @Override
-    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+    public CompletableFuture<CallResult<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity producer,
             Committer by,
@@ -192,7 +192,7 @@ final class WireTransactions implements Transactions {
                         .setProducerId(producer.id())
                         .setProducerEpoch(producer.epoch())
                         .setTopics(new ArrayList<>(topics.values()));
-        return coordinators.ask(
+        return coordinators.send(
                 coordinators.of(group),
                 "group " + group,
                 lane(FIRST_LANE, transactionalId),
@@ -201,12 +201,12 @@ final class WireTransactions implements Transactions {
                 response -> committed(response, group));
     }
 
-    private static Answer<GroupCalls.Committed> committed(
+    private static CallResult<GroupCalls.Committed> committed(
             TxnOffsetCommitResponseData response, String group) {
         for (var topic : response.topics()) {
             for (var partition : topic.partitions()) {
-                if (Refusals.isError(partition.errorCode())) {
-                    return Refusals.of(
+                if (CallErrors.isError(partition.errorCode())) {
+                    return CallErrors.of(
                             partition.errorCode(),
                             null,
                             "the commit of group "
@@ -216,11 +216,11 @@ final class WireTransactions implements Transactions {
                 }
             }
         }
-        return Answer.of(GroupCalls.Committed.DONE);
+        return CallResult.of(GroupCalls.Committed.DONE);
     }
 
     @Override
-    public CompletableFuture<Answer<ProducerIdentity>> end(
+    public CompletableFuture<CallResult<ProducerIdentity>> end(
             String transactionalId, ProducerIdentity producer, boolean isCommitted) {
         var request =
                 new EndTxnRequestData()
@@ -228,31 +228,35 @@ final class WireTransactions implements Transactions {
                         .setProducerId(producer.id())
                         .setProducerEpoch(producer.epoch())
                         .setCommitted(isCommitted);
-        return ask(
+        return sendToCoordinator(
                 transactionalId,
                 MarkersAwaited.in(request),
                 EndTxnResponseData.class,
                 response ->
-                        Refusals.isError(response.errorCode())
-                                ? Refusals.of(
+                        CallErrors.isError(response.errorCode())
+                                ? CallErrors.of(
                                         response.errorCode(),
                                         null,
                                         "ending a transaction of " + transactionalId)
-                                : Answer.of(
+                                : CallResult.of(
                                         new ProducerIdentity(
                                                 response.producerId(), response.producerEpoch())));
     }
 
-    private <R extends ApiMessage, T> CompletableFuture<Answer<T>> ask(
+    private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> sendToCoordinator(
             String transactionalId,
             ApiMessage request,
             Class<R> type,
-            Function<R, Answer<T>> read) {
+            Function<R, CallResult<T>> read) {
         createIfAbsent(STATE);
         MetadataImage image = requests.image();
-        PartitionImage shard = CoordinatorShards.shardOfTransaction(transactionalId, image);
-        NodeImage gateway = shard == null ? null : image.node(shard.coordinator());
-        return coordinators.ask(
+        PartitionImage coordinatorPartition =
+                CoordinatorPartitioner.partitionOfTransaction(transactionalId, image);
+        NodeImage gateway =
+                coordinatorPartition == null
+                        ? null
+                        : image.node(coordinatorPartition.coordinator());
+        return coordinators.send(
                 gateway,
                 "transactional id " + transactionalId,
                 lane(FIRST_LANE, transactionalId),

@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.gateway.link.QueueSession;
@@ -11,11 +11,11 @@ import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.config.DeadLetterRights;
+import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -78,37 +78,37 @@ final class WireWorkQueue implements WorkQueue {
         return requests.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.WORKER_SESSIONS;
     }
 
-    Answer<TopicImage> topic(Operation onGroup, Operation onTopic) {
+    CallResult<TopicImage> topic(Operation onGroup, Operation onTopic) {
         MetadataImage image = requests.image();
         if (image.clusterId().isEmpty()) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.NETWORK_EXCEPTION, "this gateway has no cluster metadata yet: retry");
         }
         if (!user.allows(onGroup, ResourceKind.GROUP, group)) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.GROUP_AUTHORIZATION_FAILED,
                     "%s on group %s is required: add an ACL".formatted(onGroup, group));
         }
         if (!user.allows(onTopic, ResourceKind.TOPIC, topicName)) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     "%s on topic %s is required: add an ACL".formatted(onTopic, topicName));
         }
-        Rejected unsupported = QueueStateTopic.unsupported(image);
+        Rejection unsupported = QueueStateTopic.unsupported(image);
         TopicImage topic = image.topic(topicName);
         if (unsupported != null || group.isEmpty()) {
-            return Answer.refused(
+            return CallResult.failure(
                     Objects.requireNonNullElse(
                             unsupported,
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.INVALID_GROUP_ID,
                                     "the group id is empty: specify a group")));
         }
         return topic == null
-                ? Answer.refused(
+                ? CallResult.failure(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "topic " + topicName + " does not exist: create it first")
-                : Answer.of(topic);
+                : CallResult.of(topic);
     }
 
     private CompletableFuture<List<QueueResult>> toAll(
@@ -123,24 +123,24 @@ final class WireWorkQueue implements WorkQueue {
                                 .toList()));
     }
 
-    private <R extends ApiMessage, T> CompletableFuture<Answer<T>> toCoordinator(
-            ApiMessage request, Class<R> type, Function<R, Answer<T>> read) {
-        var coordinators = new Coordinators(requests);
+    private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> toCoordinator(
+            ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
+        var coordinators = new CoordinatorCalls(requests);
         return WireQueueLeaders.retried(
                 () ->
-                        (coordinators.areNeeded()
+                        (coordinators.hasOffsetsTopic()
                                         ? CompletableFuture.<Void>completedFuture(null)
                                         : new TopicCreation(requests.link())
                                                 .create(
                                                         List.of(
                                                                 CoordinatedTopics
                                                                         .CONSUMER_OFFSETS)))
-                                .thenCompose(_ -> coordinators.ask(group, request, type, read)),
-                answer -> answer.fold(_ -> false, WireQueueLeaders::isTransient));
+                                .thenCompose(_ -> coordinators.send(group, request, type, read)),
+                response -> response.fold(_ -> false, WireQueueLeaders::isTransient));
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> create() {
+    public CompletableFuture<CallResult<Done>> create() {
         return register()
                 .thenCompose(registered ->
                         registered
@@ -148,35 +148,35 @@ final class WireWorkQueue implements WorkQueue {
                                 .thenRequest(this::createState));
     }
 
-    private CompletableFuture<Answer<Done>> createState(TopicImage topic) {
+    private CompletableFuture<CallResult<Done>> createState(TopicImage topic) {
         long metadataMs = hasWorkerSessions() ? requests.image().recovery().times().lastMs() : -1;
         return toAll(topic, Action.CREATE, metadataMs)
                 .thenApply(results -> {
-                    Rejected error = QueueResult.firstError(results);
-                    return error == null ? Answer.of(Done.DONE) : Answer.refused(error);
+                    Rejection error = QueueResult.firstError(results);
+                    return error == null ? CallResult.of(Done.DONE) : CallResult.failure(error);
                 });
     }
 
     @Override
-    public CompletableFuture<Answer<Boolean>> exists() {
+    public CompletableFuture<CallResult<Boolean>> exists() {
         return topic(Operation.READ, Operation.READ).thenRequest(this::exists);
     }
 
-    private CompletableFuture<Answer<Boolean>> exists(TopicImage topic) {
+    private CompletableFuture<CallResult<Boolean>> exists(TopicImage topic) {
         return leaders.send(
                         QueueCommand.of(group, topic.id(), Action.DESCRIBE, List.of(Item.of(0))))
                 .thenApply(results -> {
-                    Rejected error = QueueResult.firstError(results);
+                    Rejection error = QueueResult.firstError(results);
                     return error == null || error.reason() == ErrorCode.GROUP_ID_NOT_FOUND
-                            ? Answer.of(error == null)
-                            : Answer.refused(error);
+                            ? CallResult.of(error == null)
+                            : CallResult.failure(error);
                 });
     }
 
     @Override
-    public CompletableFuture<Answer<Boolean>> isGroupInUse() {
-        if (!new Coordinators(requests).areNeeded()) {
-            return completedFuture(Answer.of(false));
+    public CompletableFuture<CallResult<Boolean>> isGroupInUse() {
+        if (!new CoordinatorCalls(requests).hasOffsetsTopic()) {
+            return completedFuture(CallResult.of(false));
         }
         var allTopics =
                 new DescribeShareGroupOffsetsRequestGroup().setGroupId(group).setTopics(null);
@@ -186,19 +186,19 @@ final class WireWorkQueue implements WorkQueue {
                 this::hasStarted);
     }
 
-    private Answer<Boolean> hasStarted(DescribeShareGroupOffsetsResponseData response) {
+    private CallResult<Boolean> hasStarted(DescribeShareGroupOffsetsResponseData response) {
         var described = response.groups().getFirst();
-        Answer<Done> known =
+        CallResult<Done> known =
                 ControllerCalls.done(
                         described.errorCode(), described.errorMessage(), "group " + group);
         for (var topic : described.topics()) {
             for (var partition : topic.partitions()) {
                 if (partition.startOffset() >= 0) {
-                    return Answer.of(true);
+                    return CallResult.of(true);
                 }
-                if (Refusals.isError(partition.errorCode())) {
+                if (CallErrors.isError(partition.errorCode())) {
                     known =
-                            Refusals.of(
+                            CallErrors.of(
                                     partition.errorCode(),
                                     partition.errorMessage(),
                                     "group " + group);
@@ -209,12 +209,12 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> register() {
+    public CompletableFuture<CallResult<Done>> register() {
         return topic(Operation.READ, Operation.READ).thenRequest(_ -> addToGroup());
     }
 
     /** A topic without partitions resets nothing, and only adds the topic to the group. */
-    private CompletableFuture<Answer<Done>> addToGroup() {
+    private CompletableFuture<CallResult<Done>> addToGroup() {
         var request = new AlterShareGroupOffsetsRequestData().setGroupId(group);
         request.topics()
                 .add(
@@ -229,7 +229,7 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> delete() {
+    public CompletableFuture<CallResult<Done>> delete() {
         var request =
                 new DeleteShareGroupOffsetsRequestData()
                         .setGroupId(group)
@@ -258,13 +258,13 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     @Override
-    public CompletableFuture<Answer<List<QueueResult>>> counts() {
+    public CompletableFuture<CallResult<List<QueueResult>>> counts() {
         return topic(Operation.DESCRIBE, Operation.DESCRIBE)
-                .thenRequest(topic -> toAll(topic, Action.DESCRIBE, -1).thenApply(Answer::of));
+                .thenRequest(topic -> toAll(topic, Action.DESCRIBE, -1).thenApply(CallResult::of));
     }
 
     @Override
-    public QueueSession open(int limit, Supplier<Answer<Done>> onMissing) {
+    public QueueSession open(int limit, Supplier<CallResult<Done>> onMissing) {
         return new WireQueueSession(requests, this, group, limit, onMissing);
     }
 
@@ -277,7 +277,7 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     @Override
-    public CompletableFuture<Answer<List<QueueResult>>> settle(
+    public CompletableFuture<CallResult<List<QueueResult>>> settle(
             List<String> receipts, Action action, long millis, @Nullable String reason) {
         if (action.compareTo(Action.ACCEPT) < 0) {
             throw new IllegalArgumentException(action + " does not settle a record");
@@ -286,9 +286,9 @@ final class WireWorkQueue implements WorkQueue {
                 .thenRequest(topic -> {
                     var command =
                             new QueueCommand(group, topic.id(), action, millis, reason, List.of());
-                    Rejected objection = command.objection();
-                    if (objection != null) {
-                        return completedFuture(Answer.refused(objection));
+                    Rejection rejection = command.rejection();
+                    if (rejection != null) {
+                        return completedFuture(CallResult.failure(rejection));
                     }
                     List<Optional<Receipt>> decoded =
                             receipts.stream()
@@ -318,7 +318,7 @@ final class WireWorkQueue implements WorkQueue {
                                                     .toList()))
                             .thenApply(results -> {
                                 Iterator<QueueResult> next = results.iterator();
-                                return Answer.of(
+                                return CallResult.of(
                                         decoded.stream()
                                                 .map(each ->
                                                         each.isPresent() ? next.next() : invalid)
@@ -328,22 +328,22 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     @Override
-    public Answer<Redriven> redrive(int lettersMax) {
+    public CallResult<Redriven> redrive(int lettersMax) {
         return topic(Operation.READ, Operation.READ).flatMap(topic -> redrive(topic, lettersMax));
     }
 
-    private Answer<Redriven> redrive(TopicImage topic, int lettersMax) {
+    private CallResult<Redriven> redrive(TopicImage topic, int lettersMax) {
         var configs = EffectiveConfigs.ofCluster(requests.image());
         String name = ShareConfigs.value(configs, group, ShareConfigs.DEAD_LETTER_TOPIC);
         if (name.isEmpty()) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.INVALID_REQUEST,
                     "group %s has no dead-letter topic: set %s"
                             .formatted(group, ShareConfigs.DEAD_LETTER_TOPIC));
         }
-        if (!DeadLetterRights.isShared(requests.image(), name)
+        if (!DeadLetterPermissions.isShared(requests.image(), name)
                 && !user.allows(Operation.READ, ResourceKind.TOPIC, name)) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     "READ on the dead-letter topic of group %s is required: add an ACL"
                             .formatted(group));
@@ -354,7 +354,7 @@ final class WireWorkQueue implements WorkQueue {
                         watches,
                         name,
                         DeadLetter.redriveGroup(topicName, group),
-                        Access.toEverything(user.caller()));
+                        Access.unrestricted(user.caller()));
         return new Redrive(leaders, group, topic, letters).run(lettersMax);
     }
 }

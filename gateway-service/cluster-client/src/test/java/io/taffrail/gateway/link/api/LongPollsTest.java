@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.TopicPartition;
@@ -10,7 +10,7 @@ import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.gateway.link.api.LongPolls.Poll;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.client.NodeAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -33,12 +33,12 @@ class LongPollsTest implements LongPolls.Port, Clock {
     private final LongPolls polls = new LongPolls(this, Isolation.UNCOMMITTED, this);
     private final List<String> requests = new ArrayList<>();
     private final List<Runnable> timers = new ArrayList<>();
-    private CompletableFuture<Answer<FetchResponseData>> inFlight;
+    private CompletableFuture<CallResult<FetchResponseData>> inFlight;
     private Fetched alone = new Fetched(ByteBuffer.allocate(9), 50, 0);
     private long nowMs;
 
     @Override
-    public CompletableFuture<Answer<FetchResponseData>> send(FetchRequestData request) {
+    public CompletableFuture<CallResult<FetchResponseData>> send(FetchRequestData request) {
         if (request.sessionEpoch() < 0) {
             requests.add("interrupt");
             return new CompletableFuture<>();
@@ -61,9 +61,9 @@ class LongPollsTest implements LongPolls.Port, Clock {
     }
 
     @Override
-    public CompletableFuture<Answer<Fetched>> fetchAlone(Poll poll) {
+    public CompletableFuture<CallResult<Fetched>> fetchAlone(Poll poll) {
         requests.add("alone " + poll.partition().partition() + "@" + poll.offset());
-        return CompletableFuture.completedFuture(Answer.of(alone));
+        return CompletableFuture.completedFuture(CallResult.of(alone));
     }
 
     @Override
@@ -81,7 +81,7 @@ class LongPollsTest implements LongPolls.Port, Clock {
         return nowMs * 1_000_000;
     }
 
-    private CompletableFuture<Answer<Fetched>> poll(int partition, long offset) {
+    private CompletableFuture<CallResult<Fetched>> poll(int partition, long offset) {
         var poll =
                 new Poll(
                         new TopicPartition("t", partition),
@@ -103,17 +103,17 @@ class LongPollsTest implements LongPolls.Port, Clock {
 
     private void respond(PartitionData... partitions) {
         inFlight.complete(
-                Answer.of(
+                CallResult.of(
                         new FetchResponseData()
                                 .setSessionId(7)
                                 .setResponses(
                                         List.of(
                                                 new FetchableTopicResponse()
-                                                        .setTopicId(Ids.wire(LEADER.topicId()))
+                                                        .setTopicId(WireIds.wire(LEADER.topicId()))
                                                         .setPartitions(List.of(partitions))))));
     }
 
-    private static String result(CompletableFuture<Answer<Fetched>> poll) {
+    private static String result(CompletableFuture<CallResult<Fetched>> poll) {
         return poll.isDone()
                 ? poll.join()
                         .fold(
@@ -187,12 +187,12 @@ class LongPollsTest implements LongPolls.Port, Clock {
         var poll = poll(0, 5);
         respond(data(0, 5, 0));
         inFlight.complete(
-                Answer.of(
+                CallResult.of(
                         new FetchResponseData()
                                 .setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code())));
         assertThat(requests.getLast()).isEqualTo("epoch 0 0@5");
 
-        inFlight.complete(Answer.refused(ErrorCode.NETWORK_EXCEPTION, "closed"));
+        inFlight.complete(CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "closed"));
         assertThat(result(poll)).isEqualTo("NETWORK_EXCEPTION");
     }
 

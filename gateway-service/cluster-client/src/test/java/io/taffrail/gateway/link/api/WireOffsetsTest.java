@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
@@ -38,7 +38,7 @@ class WireOffsetsTest {
     @Test
     void aRecordWrittenRightAfterATimeLookupIsNotSkipped() {
         var end = new AtomicLong(5);
-        Answer<Long> start =
+        CallResult<Long> start =
                 lookUp(time -> {
                     if (time == PartitionReader.LATEST) {
                         return new ListOffsetsPartitionResponse().setOffset(end.get());
@@ -46,19 +46,19 @@ class WireOffsetsTest {
                     end.incrementAndGet();
                     return new ListOffsetsPartitionResponse().setOffset(-1);
                 });
-        assertThat(start).isEqualTo(Answer.of(5L));
+        assertThat(start).isEqualTo(CallResult.of(5L));
     }
 
     @Test
     void aTopicThatItsLeaderDoesNotKnowYetIsRetriable() {
-        Answer<Long> start =
+        CallResult<Long> start =
                 lookUp(_ ->
                         new ListOffsetsPartitionResponse()
                                 .setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
         assertThat(start.<Boolean>fold(_ -> false, Read::isRetriable)).isTrue();
     }
 
-    private Answer<Long> lookUp(LongFunction<ListOffsetsPartitionResponse> leader) {
+    private CallResult<Long> lookUp(LongFunction<ListOffsetsPartitionResponse> leader) {
         WireOffsets.Sender sender =
                 (_, request) -> {
                     long time = request.topics().getFirst().partitions().getFirst().timestamp();
@@ -70,7 +70,7 @@ class WireOffsetsTest {
                             new ListOffsetsResponseData().setTopics(List.of(topic)));
                 };
         return new WireOffsets(sender, new Leaders(cluster::image))
-                .ask(List.of(ORDERS), 1_000, Isolation.UNCOMMITTED)
+                .query(List.of(ORDERS), 1_000, Isolation.UNCOMMITTED)
                 .join()
                 .get(ORDERS);
     }

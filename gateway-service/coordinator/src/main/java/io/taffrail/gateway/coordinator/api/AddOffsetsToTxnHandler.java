@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -24,15 +24,15 @@ final class AddOffsetsToTxnHandler implements ApiHandler {
 
     private static final TransactionErrors ERRORS = new TransactionErrors(2, 4);
 
-    private final TransactionShards shards;
+    private final TransactionRequestRouter coordinator;
     private final Supplier<MetadataImage> image;
     private final Function<String, CompletableFuture<Void>> createTopic;
 
     AddOffsetsToTxnHandler(
-            TransactionShards shards,
+            TransactionRequestRouter coordinator,
             Supplier<MetadataImage> image,
             Function<String, CompletableFuture<Void>> createTopic) {
-        this.shards = shards;
+        this.coordinator = coordinator;
         this.image = image;
         this.createTopic = createTopic;
     }
@@ -51,16 +51,18 @@ final class AddOffsetsToTxnHandler implements ApiHandler {
 
     /** Returns the error code. */
     CompletableFuture<Short> add(AddOffsetsToTxnRequestData request, short version) {
-        PartitionImage ofGroup = CoordinatorShards.shardOf(request.groupId(), image.get());
+        PartitionImage ofGroup = CoordinatorPartitioner.partitionOf(request.groupId(), image.get());
         if (ofGroup == null) {
             // Producers look up the group's coordinator only after this request has succeeded.
             return createTopic
                     .apply(CoordinatedTopics.CONSUMER_OFFSETS)
                     .handle((_, _) -> Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         }
-        var shard = new TopicPartition(CoordinatedTopics.CONSUMER_OFFSETS, ofGroup.partition());
+        var coordinatorPartition =
+                new TopicPartition(CoordinatedTopics.CONSUMER_OFFSETS, ofGroup.partition());
         var producer = new ProducerIdentity(request.producerId(), request.producerEpoch());
-        return shards.ask(new Add(request.transactionalId(), producer, List.of(shard)))
+        return coordinator
+                .submit(new Add(request.transactionalId(), producer, List.of(coordinatorPartition)))
                 .thenApply(result ->
                         result.fold(
                                 _ -> Errors.NONE.code(),

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verified;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -39,13 +39,13 @@ import org.apache.kafka.common.protocol.Errors;
 final class AddPartitionsToTxnHandler implements ApiHandler {
 
     private static final TransactionErrors ERRORS = new TransactionErrors(2, 5);
-    private static final int OF_NODES_FROM = 4;
+    private static final int INTER_NODE_FROM = 4;
 
-    private final TransactionShards shards;
+    private final TransactionRequestRouter coordinator;
     private final Supplier<MetadataImage> image;
 
-    AddPartitionsToTxnHandler(TransactionShards shards, Supplier<MetadataImage> image) {
-        this.shards = shards;
+    AddPartitionsToTxnHandler(TransactionRequestRouter coordinator, Supplier<MetadataImage> image) {
+        this.coordinator = coordinator;
         this.image = image;
     }
 
@@ -58,7 +58,7 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(AddPartitionsToTxnRequestData.class);
         var response = new AddPartitionsToTxnResponseData();
-        if (exchange.version() < OF_NODES_FROM) {
+        if (exchange.version() < INTER_NODE_FROM) {
             add(
                             request.v3AndBelowTransactionalId(),
                             new ProducerIdentity(
@@ -70,28 +70,29 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
                             exchange.respond(response.setResultsByTopicV3AndBelow(results)));
             return;
         }
-        List<AddPartitionsToTxnTransaction> asked = new ArrayList<>(request.transactions());
-        var answers = asked.stream().map(each -> answer(each, exchange.version())).toList();
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        List<AddPartitionsToTxnTransaction> requested = new ArrayList<>(request.transactions());
+        var responses = requested.stream().map(each -> process(each, exchange.version())).toList();
+        CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> {
-                    for (int i = 0; i < asked.size(); i++) {
+                    for (int i = 0; i < requested.size(); i++) {
                         response.resultsByTransaction()
                                 .add(
-                                        answers.get(i)
+                                        responses
+                                                .get(i)
                                                 .join()
                                                 .setTransactionalId(
-                                                        asked.get(i).transactionalId()));
+                                                        requested.get(i).transactionalId()));
                     }
                     exchange.respond(response);
                 });
     }
 
-    private CompletableFuture<AddPartitionsToTxnResult> answer(
-            AddPartitionsToTxnTransaction asked, short version) {
-        var producer = new ProducerIdentity(asked.producerId(), asked.producerEpoch());
-        return asked.verifyOnly()
-                ? verify(asked.transactionalId(), producer, asked.topics(), version)
-                : add(asked.transactionalId(), producer, asked.topics(), version)
+    private CompletableFuture<AddPartitionsToTxnResult> process(
+            AddPartitionsToTxnTransaction requested, short version) {
+        var producer = new ProducerIdentity(requested.producerId(), requested.producerEpoch());
+        return requested.verifyOnly()
+                ? verify(requested.transactionalId(), producer, requested.topics(), version)
+                : add(requested.transactionalId(), producer, requested.topics(), version)
                         .thenApply(new AddPartitionsToTxnResult()::setTopicResults);
     }
 
@@ -108,9 +109,10 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
             return CompletableFuture.completedFuture(
                     results(topics, each -> error(each, now).code()));
         }
-        return shards.ask(new Add(transactionalId, producer, partitions))
-                .thenApply(answer -> {
-                    short code = code(answer, version);
+        return coordinator
+                .submit(new Add(transactionalId, producer, partitions))
+                .thenApply(response -> {
+                    short code = code(response, version);
                     return results(topics, _ -> code);
                 });
     }
@@ -132,12 +134,13 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
             ProducerIdentity producer,
             AddPartitionsToTxnTopicCollection topics,
             short version) {
-        return shards.ask(new Verify(transactionalId, producer, partitions(topics)))
-                .thenApply(answer -> {
-                    short code = code(answer, version);
+        return coordinator
+                .submit(new Verify(transactionalId, producer, partitions(topics)))
+                .thenApply(response -> {
+                    short code = code(response, version);
                     short absent = ERRORS.code(ErrorCode.TRANSACTION_ABORTABLE, version);
                     var result = new AddPartitionsToTxnResult();
-                    if (!(answer instanceof Answer.Given<Verified>(Verified verified))) {
+                    if (!(response instanceof CallResult.Success<Verified>(Verified verified))) {
                         return result.setTopicResults(results(topics, _ -> code));
                     }
                     if (image.get().featureLevel(RulesLevels.FEATURE)
@@ -154,9 +157,9 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
                 });
     }
 
-    private static short code(Answer<?> answer, short version) {
-        return answer instanceof Answer.Refused<?> refused
-                ? ERRORS.code(refused.rejected().reason(), version)
+    private static short code(CallResult<?> response, short version) {
+        return response instanceof CallResult.Failure<?> rejected
+                ? ERRORS.code(rejected.rejected().reason(), version)
                 : Errors.NONE.code();
     }
 

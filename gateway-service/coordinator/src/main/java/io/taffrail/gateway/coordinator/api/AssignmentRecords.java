@@ -4,7 +4,7 @@ import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.CurrentAssignment;
 import io.taffrail.gateway.coordinator.group.consumer.HeldPartitions;
 import io.taffrail.gateway.coordinator.group.consumer.MemberState;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ final class AssignmentRecords {
             value.topicPartitions()
                     .add(
                             new ConsumerGroupTargetAssignmentMemberValue.TopicPartition()
-                                    .setTopicId(Ids.wire(topicId))
+                                    .setTopicId(WireIds.wire(topicId))
                                     .setPartitions(target.partitions(topicId)));
         }
         return value;
@@ -35,7 +35,7 @@ final class AssignmentRecords {
     static PartitionSet read(ConsumerGroupTargetAssignmentMemberValue value) {
         Map<UUID, List<Integer>> topics = new HashMap<>();
         for (var topic : value.topicPartitions()) {
-            topics.put(Ids.java(topic.topicId()), topic.partitions());
+            topics.put(WireIds.java(topic.topicId()), topic.partitions());
         }
         return PartitionSet.of(topics);
     }
@@ -55,7 +55,7 @@ final class AssignmentRecords {
             List<Integer> partitions = held.partitions().partitions(topicId);
             topics.add(
                     new TopicPartitions()
-                            .setTopicId(Ids.wire(topicId))
+                            .setTopicId(WireIds.wire(topicId))
                             .setPartitions(partitions)
                             .setAssignmentEpochs(
                                     partitions.stream()
@@ -83,7 +83,7 @@ final class AssignmentRecords {
                 boolean isKnown = epochs != null && i < epochs.size();
                 byPartition.put(topic.partitions().get(i), isKnown ? epochs.get(i) : memberEpoch);
             }
-            held.put(Ids.java(topic.topicId()), byPartition);
+            held.put(WireIds.java(topic.topicId()), byPartition);
         }
         return HeldPartitions.of(held);
     }

@@ -3,14 +3,14 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerGroupDescription;
 import io.taffrail.gateway.coordinator.group.consumer.DescribeConsumerGroup;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.access.AuthorizedOperations;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -36,11 +36,11 @@ final class ConsumerGroupDescribeHandler implements ApiHandler {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
     private final Supplier<MetadataImage> image;
 
-    ConsumerGroupDescribeHandler(Shards shards, Supplier<MetadataImage> image) {
-        this.shards = shards;
+    ConsumerGroupDescribeHandler(GroupRequestRouter coordinator, Supplier<MetadataImage> image) {
+        this.coordinator = coordinator;
         this.image = image;
     }
 
@@ -73,32 +73,33 @@ final class ConsumerGroupDescribeHandler implements ApiHandler {
     private CompletableFuture<DescribedGroup> describe(String groupId, boolean hasTypes) {
         if (groupId.isEmpty()) {
             return CompletableFuture.completedFuture(
-                    refused(
+                    rejected(
                             groupId,
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.INVALID_GROUP_ID,
                                     "the group id is empty: specify a group")));
         }
-        return shards.ask(new DescribeConsumerGroup(groupId))
-                .thenApply(answer ->
-                        switch (answer) {
-                            case Answer.Given<ConsumerGroupDescription> given ->
+        return coordinator
+                .route(new DescribeConsumerGroup(groupId))
+                .thenApply(response ->
+                        switch (response) {
+                            case CallResult.Success<ConsumerGroupDescription> given ->
                                     described(given.value(), hasTypes);
-                            case Answer.Refused<ConsumerGroupDescription> refused ->
-                                    refused(groupId, refused.rejected());
+                            case CallResult.Failure<ConsumerGroupDescription> rejected ->
+                                    rejected(groupId, rejected.rejected());
                         });
     }
 
     private static DescribedGroup withOperations(
             DescribedGroup group, ConsumerGroupDescribeRequestData request, Access access) {
-        boolean isAsked = request.includeAuthorizedOperations();
-        return isAsked && group.errorCode() == Errors.NONE.code()
+        boolean isRequested = request.includeAuthorizedOperations();
+        return isRequested && group.errorCode() == Errors.NONE.code()
                 ? group.setAuthorizedOperations(
                         AuthorizedOperations.ofGroup(access, group.groupId()))
                 : group;
     }
 
-    private static DescribedGroup refused(String groupId, Rejected why) {
+    private static DescribedGroup rejected(String groupId, Rejection why) {
         return new DescribedGroup()
                 .setGroupId(groupId)
                 .setErrorCode(ErrorTable.code(why.reason()))
@@ -144,7 +145,7 @@ final class ConsumerGroupDescribeHandler implements ApiHandler {
             if (topic != null) {
                 named.add(
                         new TopicPartitions()
-                                .setTopicId(Ids.wire(topicId))
+                                .setTopicId(WireIds.wire(topicId))
                                 .setTopicName(topic.name())
                                 .setPartitions(partitions.partitions(topicId)));
             }

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
+import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
-import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -32,10 +32,10 @@ final class ConsumerGroupHeartbeatHandler implements ApiHandler {
 
     private static final int OWN_MEMBER_IDS_FROM = 1;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    ConsumerGroupHeartbeatHandler(Shards shards) {
-        this.shards = shards;
+    ConsumerGroupHeartbeatHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -45,7 +45,9 @@ final class ConsumerGroupHeartbeatHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        shards.ask(heartbeat(exchange)).thenAccept(answer -> exchange.respond(response(answer)));
+        coordinator
+                .route(heartbeat(exchange))
+                .thenAccept(response -> exchange.respond(response(response)));
     }
 
     private static Heartbeat heartbeat(Exchange exchange) {
@@ -75,28 +77,29 @@ final class ConsumerGroupHeartbeatHandler implements ApiHandler {
         }
         Map<UUID, Collection<Integer>> owned = new HashMap<>();
         for (var topic : topics) {
-            owned.computeIfAbsent(Ids.java(topic.topicId()), _ -> new ArrayList<>())
+            owned.computeIfAbsent(WireIds.java(topic.topicId()), _ -> new ArrayList<>())
                     .addAll(topic.partitions());
         }
         return PartitionSet.of(owned);
     }
 
-    private static ConsumerGroupHeartbeatResponseData response(Answer<HeartbeatAnswer> answer) {
-        return switch (answer) {
-            case Answer.Given<HeartbeatAnswer> given -> response(given.value());
-            case Answer.Refused<HeartbeatAnswer> refused ->
+    private static ConsumerGroupHeartbeatResponseData response(
+            CallResult<ConsumerHeartbeatResult> response) {
+        return switch (response) {
+            case CallResult.Success<ConsumerHeartbeatResult> given -> response(given.value());
+            case CallResult.Failure<ConsumerHeartbeatResult> rejected ->
                     new ConsumerGroupHeartbeatResponseData()
-                            .setErrorCode(ErrorTable.code(refused.rejected().reason()))
-                            .setErrorMessage(refused.rejected().message());
+                            .setErrorCode(ErrorTable.code(rejected.rejected().reason()))
+                            .setErrorMessage(rejected.rejected().message());
         };
     }
 
-    private static ConsumerGroupHeartbeatResponseData response(HeartbeatAnswer answer) {
+    private static ConsumerGroupHeartbeatResponseData response(ConsumerHeartbeatResult response) {
         return new ConsumerGroupHeartbeatResponseData()
-                .setMemberId(answer.memberId())
-                .setMemberEpoch(answer.memberEpoch())
-                .setHeartbeatIntervalMs(answer.heartbeatIntervalMs())
-                .setAssignment(assignment(answer.assignment()));
+                .setMemberId(response.memberId())
+                .setMemberEpoch(response.memberEpoch())
+                .setHeartbeatIntervalMs(response.heartbeatIntervalMs())
+                .setAssignment(assignment(response.assignment()));
     }
 
     private static @Nullable Assignment assignment(@Nullable PartitionSet partitions) {
@@ -109,7 +112,7 @@ final class ConsumerGroupHeartbeatHandler implements ApiHandler {
                     .topicPartitions()
                     .add(
                             new TopicPartitions()
-                                    .setTopicId(Ids.wire(topicId))
+                                    .setTopicId(WireIds.wire(topicId))
                                     .setPartitions(partitions.partitions(topicId)));
         }
         return assignment;

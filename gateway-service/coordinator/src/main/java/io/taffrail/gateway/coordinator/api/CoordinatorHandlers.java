@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.api;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -19,26 +19,26 @@ public final class CoordinatorHandlers {
     private CoordinatorHandlers() {}
 
     public static List<ApiHandler> of(
-            Shards shards, Supplier<MetadataImage> image, QueueLeaders queues) {
-        var shareOffsets = new ShareOffsetHandlers(shards, image, queues);
+            GroupRequestRouter coordinator, Supplier<MetadataImage> image, QueueLeaders queues) {
+        var shareOffsets = new ShareOffsetHandlers(coordinator, image, queues);
         List<ApiHandler> ofConsumers =
                 List.of(
-                        new JoinGroupHandler(shards),
-                        new SyncGroupHandler(shards),
-                        new HeartbeatHandler(shards),
-                        new LeaveGroupHandler(shards),
-                        new DescribeGroupsHandler(shards),
-                        new ConsumerGroupHeartbeatHandler(shards),
-                        new ConsumerGroupDescribeHandler(shards, image),
-                        new OffsetCommitHandler(shards, image),
-                        new OffsetFetchHandler(shards, image),
-                        new OffsetDeleteHandler(shards, image),
-                        new ListGroupsHandler(shards),
-                        new GroupRebalancesHandler(shards),
+                        new JoinGroupHandler(coordinator),
+                        new SyncGroupHandler(coordinator),
+                        new HeartbeatHandler(coordinator),
+                        new LeaveGroupHandler(coordinator),
+                        new DescribeGroupsHandler(coordinator),
+                        new ConsumerGroupHeartbeatHandler(coordinator),
+                        new ConsumerGroupDescribeHandler(coordinator, image),
+                        new OffsetCommitHandler(coordinator, image),
+                        new OffsetFetchHandler(coordinator, image),
+                        new OffsetDeleteHandler(coordinator, image),
+                        new ListGroupsHandler(coordinator),
+                        new GroupRebalancesHandler(coordinator),
                         new DeleteGroupsHandler(shareOffsets));
         return Stream.of(
                         ofConsumers,
-                        new ShareGroupHandlers(shards, image).all(),
+                        new ShareGroupHandlers(coordinator, image).all(),
                         shareOffsets.all())
                 .flatMap(List::stream)
                 .toList();
@@ -47,20 +47,21 @@ public final class CoordinatorHandlers {
     /**
      * The handlers of the transaction coordinator, and the group coordinator's handlers for
      * transactions.
+     *
      * @param partitions queries transaction coordinators, which may be other gateways
      * @param producerIds returns a new identity on each call
      */
     public static List<ApiHandler> ofTransactions(
             TransactionCoordinator transactions,
-            Shards groups,
+            GroupRequestRouter groups,
             TransactionPartitions partitions,
             Supplier<MetadataImage> image,
-            Supplier<CompletableFuture<Answer<ProducerIdentity>>> producerIds,
+            Supplier<CompletableFuture<CallResult<ProducerIdentity>>> producerIds,
             Function<String, CompletableFuture<Void>> createTopic,
             Clock clock) {
         var ids = new NewProducerIds(transactions, producerIds);
         return List.of(
-                new InitProducerIdHandler(ids),
+                new CoordinatorInitProducerIdHandler(ids),
                 new AddPartitionsToTxnHandler(transactions, image),
                 new AddOffsetsToTxnHandler(transactions, image, createTopic),
                 new EndTxnHandler(ids),

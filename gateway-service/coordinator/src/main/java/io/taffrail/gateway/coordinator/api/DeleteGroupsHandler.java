@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Deleted;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -44,9 +44,9 @@ final class DeleteGroupsHandler implements ApiHandler {
     private CompletableFuture<DeletableGroupResult> delete(String groupId) {
         var result = new DeletableGroupResult().setGroupId(groupId);
         return groups.deleteGroup(groupId)
-                .thenApply(answer ->
-                        answer instanceof Answer.Refused<Deleted> refused
-                                ? result.setErrorCode(ErrorTable.code(refused.rejected().reason()))
+                .thenApply(response ->
+                        response instanceof CallResult.Failure<Deleted> rejected
+                                ? result.setErrorCode(ErrorTable.code(rejected.rejected().reason()))
                                 : result);
     }
 }

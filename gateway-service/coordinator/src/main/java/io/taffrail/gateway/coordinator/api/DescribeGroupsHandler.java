@@ -3,10 +3,10 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Describe;
 import io.taffrail.gateway.coordinator.group.classic.GroupDescription;
 import io.taffrail.gateway.coordinator.group.classic.GroupDescription.Described;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -32,10 +32,10 @@ final class DescribeGroupsHandler implements ApiHandler {
     private static final short WITH_NOT_FOUND = 6;
     private static final String DEAD = "Dead";
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    DescribeGroupsHandler(Shards shards) {
-        this.shards = shards;
+    DescribeGroupsHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -68,16 +68,18 @@ final class DescribeGroupsHandler implements ApiHandler {
 
     /**
      * @param access the client's permissions if it requested the authorized operations, or else
-     * null
+     *     null
      */
     private CompletableFuture<DescribedGroup> describe(
             String groupId, short version, @Nullable Access access) {
-        return shards.ask(new Describe(groupId))
-                .thenApply(answer ->
-                        switch (answer) {
-                            case Answer.Given<GroupDescription> given -> describe(given.value());
-                            case Answer.Refused<GroupDescription> refused ->
-                                    absence(refused.rejected(), version);
+        return coordinator
+                .route(new Describe(groupId))
+                .thenApply(response ->
+                        switch (response) {
+                            case CallResult.Success<GroupDescription> given ->
+                                    describe(given.value());
+                            case CallResult.Failure<GroupDescription> rejected ->
+                                    errorResult(rejected.rejected(), version);
                         })
                 .thenApply(group ->
                         access != null && group.errorCode() == Errors.NONE.code()
@@ -105,7 +107,7 @@ final class DescribeGroupsHandler implements ApiHandler {
                 .setMemberAssignment(member.assignment().bytes());
     }
 
-    private static DescribedGroup absence(Rejected rejected, short version) {
+    private static DescribedGroup errorResult(Rejection rejected, short version) {
         boolean isNone = rejected.reason() == ErrorCode.GROUP_ID_NOT_FOUND;
         var group = new DescribedGroup().setGroupState(isNone ? DEAD : "");
         if (isNone && version < WITH_NOT_FOUND) {

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.transaction.Transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Describe;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -19,10 +19,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** DescribeTransactions 0 (KIP-664): the latest transaction of each transactional id. */
 final class DescribeTransactionsHandler implements ApiHandler {
 
-    private final TransactionShards shards;
+    private final TransactionRequestRouter coordinator;
 
-    DescribeTransactionsHandler(TransactionShards shards) {
-        this.shards = shards;
+    DescribeTransactionsHandler(TransactionRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -33,28 +33,29 @@ final class DescribeTransactionsHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(DescribeTransactionsRequestData.class);
-        List<CompletableFuture<TransactionState>> answers =
+        List<CompletableFuture<TransactionState>> responses =
                 request.transactionalIds().stream().map(this::describe).toList();
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() ->
                         exchange.respond(
                                 new DescribeTransactionsResponseData()
                                         .setTransactionStates(
-                                                answers.stream()
+                                                responses.stream()
                                                         .map(CompletableFuture::join)
                                                         .toList())));
     }
 
     private CompletableFuture<TransactionState> describe(String transactionalId) {
-        return shards.ask(new Describe(transactionalId))
-                .thenApply(answer ->
-                        switch (answer) {
-                            case Answer.Given<Transaction> given -> state(given.value());
-                            case Answer.Refused<Transaction> refused ->
+        return coordinator
+                .submit(new Describe(transactionalId))
+                .thenApply(response ->
+                        switch (response) {
+                            case CallResult.Success<Transaction> given -> state(given.value());
+                            case CallResult.Failure<Transaction> rejected ->
                                     new TransactionState()
                                             .setTransactionalId(transactionalId)
                                             .setErrorCode(
-                                                    ErrorTable.code(refused.rejected().reason()));
+                                                    ErrorTable.code(rejected.rejected().reason()));
                         });
     }
 

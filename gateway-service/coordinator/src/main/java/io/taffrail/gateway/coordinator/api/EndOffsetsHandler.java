@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -20,24 +20,25 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class EndOffsetsHandler implements ApiHandler {
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    EndOffsetsHandler(Shards shards) {
-        this.shards = shards;
+    EndOffsetsHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.END_OFFSETS);
+        return ApiRange.ofExtension(ApiCatalog.END_OFFSETS);
     }
 
     @Override
     public void handle(Exchange exchange) {
-        List<CompletableFuture<Short>> answers =
+        List<CompletableFuture<Short>> responses =
                 exchange.request(EndOffsetsRequest.class).ended().stream()
                         .map(each ->
-                                shards.askShard(
-                                                each.shard(),
+                                coordinator
+                                        .submitToPartition(
+                                                each.coordinatorPartition(),
                                                 new EndTransaction(
                                                         each.producerId(),
                                                         each.producerEpoch(),
@@ -46,16 +47,16 @@ final class EndOffsetsHandler implements ApiHandler {
                                                         each.startMs()))
                                         .thenApply(EndOffsetsHandler::code))
                         .toList();
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() ->
                         exchange.respond(
                                 new EndOffsetsResponse(
-                                        answers.stream().map(CompletableFuture::join).toList())));
+                                        responses.stream().map(CompletableFuture::join).toList())));
     }
 
-    private static Short code(Answer<Results> answer) {
-        return answer instanceof Answer.Refused<Results> refused
-                ? ErrorTable.code(refused.rejected().reason())
+    private static Short code(CallResult<Results> response) {
+        return response instanceof CallResult.Failure<Results> rejected
+                ? ErrorTable.code(rejected.rejected().reason())
                 : Errors.NONE.code();
     }
 }

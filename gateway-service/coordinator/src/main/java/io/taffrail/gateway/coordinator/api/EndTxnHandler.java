@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -34,7 +34,7 @@ final class EndTxnHandler implements ApiHandler {
         short version = exchange.version();
         boolean awaitsMarkers = MarkersAwaited.isIn(request);
         var producer = new ProducerIdentity(request.producerId(), request.producerEpoch());
-        ids.ask(free ->
+        ids.submit(free ->
                         new End(
                                 request.transactionalId(),
                                 producer,
@@ -42,19 +42,20 @@ final class EndTxnHandler implements ApiHandler {
                                 version >= NEW_EPOCHS_FROM,
                                 awaitsMarkers,
                                 free))
-                .thenAccept(answer -> exchange.respond(response(answer, version)));
+                .thenAccept(response -> exchange.respond(response(response, version)));
     }
 
-    private static EndTxnResponseData response(Answer<ProducerIdentity> answer, short version) {
-        return switch (answer) {
-            case Answer.Refused<ProducerIdentity> refused ->
+    private static EndTxnResponseData response(
+            CallResult<ProducerIdentity> response, short version) {
+        return switch (response) {
+            case CallResult.Failure<ProducerIdentity> rejected ->
                     new EndTxnResponseData()
-                            .setErrorCode(ERRORS.code(refused.rejected().reason(), version));
-            case Answer.Given<ProducerIdentity> given when version >= NEW_EPOCHS_FROM ->
+                            .setErrorCode(ERRORS.code(rejected.rejected().reason(), version));
+            case CallResult.Success<ProducerIdentity> given when version >= NEW_EPOCHS_FROM ->
                     new EndTxnResponseData()
                             .setProducerId(given.value().id())
                             .setProducerEpoch(given.value().epoch());
-            case Answer.Given<ProducerIdentity> _ -> new EndTxnResponseData();
+            case CallResult.Success<ProducerIdentity> _ -> new EndTxnResponseData();
         };
     }
 }

@@ -1,23 +1,23 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.Call;
-import io.taffrail.gateway.coordinator.ShardPorts;
-import io.taffrail.gateway.coordinator.ShardRuntime;
+import io.taffrail.gateway.coordinator.CoordinatorPorts;
+import io.taffrail.gateway.coordinator.CoordinatorRuntime;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyGroups;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.share.ShareLimits;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.link.OwnGroups;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.LocalGroups;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,26 +27,26 @@ import java.util.concurrent.CompletableFuture;
  * The group coordinator of this gateway, which runs the partitions of {@code __consumer_offsets}
  * that the gateway owns.
  */
-public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable {
+public final class GroupCoordinator implements GroupRequestRouter, LocalGroups, AutoCloseable {
 
     private static final String TOPIC = CoordinatedTopics.CONSUMER_OFFSETS;
 
-    private final ShardPorts ports;
+    private final CoordinatorPorts ports;
     private final Map<String, String> properties;
-    private final ShardRuntime<GroupRequest<?>, GroupEntry> runtime;
+    private final CoordinatorRuntime<GroupRequest<?>, GroupEntry> runtime;
     private volatile GroupSettings settings = GroupSettings.DEFAULT;
     private volatile EffectiveConfigs configs = EffectiveConfigs.ofCluster(MetadataImage.EMPTY);
     private volatile int batchBytesMax = Integer.MAX_VALUE;
 
     /**
      * @param properties local settings under Kafka's names, which apply unless the cluster
-     * overrides them
+     *     overrides them
      */
-    public GroupCoordinator(ShardPorts ports, Map<String, String> properties) {
+    public GroupCoordinator(CoordinatorPorts ports, Map<String, String> properties) {
         this.ports = ports;
         this.properties = Map.copyOf(properties);
         this.runtime =
-                new ShardRuntime<>(
+                new CoordinatorRuntime<>(
                         ports,
                         TOPIC,
                         () ->
@@ -69,69 +69,73 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
     }
 
     @Override
-    public <R> CompletableFuture<Answer<R>> ask(GroupRequest<R> request) {
-        var answer = new CompletableFuture<Answer<R>>();
-        return submit(request.groupId(), Call.of(request, answer), answer);
+    public <R> CompletableFuture<CallResult<R>> route(GroupRequest<R> request) {
+        var response = new CompletableFuture<CallResult<R>>();
+        return submit(request.groupId(), Call.of(request, response), response);
     }
 
     @Override
-    public <R> CompletableFuture<Answer<R>> askInOrder(GroupRequest<R> request, long sentAfterNs) {
-        var answer = new CompletableFuture<Answer<R>>();
-        return submit(request.groupId(), Call.inOrder(request, answer, sentAfterNs), answer);
+    public <R> CompletableFuture<CallResult<R>> submitInOrder(
+            GroupRequest<R> request, long sentAfterNs) {
+        var response = new CompletableFuture<CallResult<R>>();
+        return submit(request.groupId(), Call.inOrder(request, response, sentAfterNs), response);
     }
 
-    private <R> CompletableFuture<Answer<R>> submit(
+    private <R> CompletableFuture<CallResult<R>> submit(
             String groupId,
             Call<? extends GroupRequest<?>> call,
-            CompletableFuture<Answer<R>> answer) {
+            CompletableFuture<CallResult<R>> response) {
         TopicImage topic = ports.image().get().topic(TOPIC);
         if (topic == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.NOT_COORDINATOR,
                             "no groups exist yet: find the coordinator first"));
         }
-        runtime.submit(CoordinatorShards.shardOf(groupId, topic.partitions().size()), call);
-        return answer;
+        runtime.submit(
+                CoordinatorPartitioner.partitionOf(groupId, topic.partitions().size()), call);
+        return response;
     }
 
     @Override
-    public <R> CompletableFuture<Answer<R>> askShard(int shard, GroupRequest<R> request) {
-        var answer = new CompletableFuture<Answer<R>>();
-        runtime.submit(shard, Call.of(request, answer));
-        return answer;
+    public <R> CompletableFuture<CallResult<R>> submitToPartition(
+            int coordinatorPartition, GroupRequest<R> request) {
+        var response = new CompletableFuture<CallResult<R>>();
+        runtime.submit(coordinatorPartition, Call.of(request, response));
+        return response;
     }
 
     @Override
-    public <R> CompletableFuture<List<Answer<R>>> askAll(GroupRequest<R> request) {
+    public <R> CompletableFuture<List<CallResult<R>>> submitToAll(GroupRequest<R> request) {
         if (!runtime.isStarted()) {
             // Its groups would look deleted.
             return CompletableFuture.completedFuture(
                     List.of(
-                            Answer.refused(
+                            CallResult.failure(
                                     ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
                                     "the gateway is starting: retry")));
         }
         return runtime.owned()
-                .thenCompose(shards -> {
-                    var answers = new ArrayList<CompletableFuture<Answer<R>>>();
-                    for (int shard : shards) {
-                        var answer = new CompletableFuture<Answer<R>>();
-                        runtime.submit(shard, Call.of(request, answer));
-                        answers.add(answer);
+                .thenCompose(coordinatorPartitions -> {
+                    var responses = new ArrayList<CompletableFuture<CallResult<R>>>();
+                    for (int coordinatorPartition : coordinatorPartitions) {
+                        var response = new CompletableFuture<CallResult<R>>();
+                        runtime.submit(coordinatorPartition, Call.of(request, response));
+                        responses.add(response);
                     }
-                    return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                            .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+                    return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+                            .thenApply(
+                                    _ -> responses.stream().map(CompletableFuture::join).toList());
                 });
     }
 
     @Override
-    public CompletableFuture<List<OwnGroup>> survey() {
-        return askAll(new SurveyGroups())
-                .thenApply(answers -> {
-                    List<OwnGroup> groups = new ArrayList<>();
-                    for (Answer<List<OwnGroup>> answer : answers) {
-                        if (answer instanceof Answer.Given<List<OwnGroup>> given) {
+    public CompletableFuture<List<LocalGroup>> survey() {
+        return submitToAll(new SurveyGroups())
+                .thenApply(responses -> {
+                    List<LocalGroup> groups = new ArrayList<>();
+                    for (CallResult<List<LocalGroup>> response : responses) {
+                        if (response instanceof CallResult.Success<List<LocalGroup>> given) {
                             groups.addAll(given.value());
                         }
                     }

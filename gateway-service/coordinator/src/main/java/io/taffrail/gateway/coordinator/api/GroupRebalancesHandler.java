@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.SurveyRebalances;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -16,15 +16,15 @@ import java.util.List;
  */
 final class GroupRebalancesHandler implements ApiHandler {
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    GroupRebalancesHandler(Shards shards) {
-        this.shards = shards;
+    GroupRebalancesHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.GROUP_REBALANCES);
+        return ApiRange.ofExtension(ApiCatalog.GROUP_REBALANCES);
     }
 
     /**
@@ -33,11 +33,12 @@ final class GroupRebalancesHandler implements ApiHandler {
      */
     @Override
     public void handle(Exchange exchange) {
-        shards.askAll(new SurveyRebalances())
-                .thenAccept(answers -> {
+        coordinator
+                .submitToAll(new SurveyRebalances())
+                .thenAccept(responses -> {
                     List<GroupRebalances> groups = new ArrayList<>();
-                    for (Answer<List<GroupRebalances>> answer : answers) {
-                        if (answer instanceof Answer.Given<List<GroupRebalances>> given) {
+                    for (CallResult<List<GroupRebalances>> response : responses) {
+                        if (response instanceof CallResult.Success<List<GroupRebalances>> given) {
                             groups.addAll(given.value());
                         }
                     }

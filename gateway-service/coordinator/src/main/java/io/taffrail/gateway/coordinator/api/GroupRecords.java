@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.api;
 
-import io.taffrail.gateway.coordinator.EntryCodec;
+import io.taffrail.gateway.coordinator.CoordinatorRecordCodec;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * key message, and a value is its version (int16) and the value message. Offsets of open
  * transactions use a Taffrail-specific type. Types of other protocols are ignored.
  */
-public final class GroupRecords implements EntryCodec<GroupEntry> {
+public final class GroupRecords implements CoordinatorRecordCodec<GroupEntry> {
 
     @Override
     public ByteBuffer key(GroupEntry entry) {

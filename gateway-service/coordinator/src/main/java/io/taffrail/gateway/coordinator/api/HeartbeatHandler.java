@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.api;
 
-import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatAnswer;
+import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -15,10 +15,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** Heartbeat 0–4. Version 3 adds static members (KIP-345). */
 final class HeartbeatHandler implements ApiHandler {
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    HeartbeatHandler(Shards shards) {
-        this.shards = shards;
+    HeartbeatHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -29,23 +29,24 @@ final class HeartbeatHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(HeartbeatRequestData.class);
-        shards.ask(
+        coordinator
+                .route(
                         new Heartbeat(
                                 request.groupId(),
                                 request.memberId(),
                                 request.groupInstanceId(),
                                 request.generationId()))
-                .thenAccept(answer -> exchange.respond(response(answer)));
+                .thenAccept(response -> exchange.respond(response(response)));
     }
 
     /**
      * Clients treat a loading coordinator as an unexpected error here, so Kafka reports success.
      */
-    private static HeartbeatResponseData response(Answer<ClassicHeartbeatAnswer> answer) {
-        return answer instanceof Answer.Refused<ClassicHeartbeatAnswer> refused
-                        && refused.rejected().reason() != ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
+    private static HeartbeatResponseData response(CallResult<ClassicHeartbeatResult> response) {
+        return response instanceof CallResult.Failure<ClassicHeartbeatResult> rejected
+                        && rejected.rejected().reason() != ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
                 ? new HeartbeatResponseData()
-                        .setErrorCode(ErrorTable.code(refused.rejected().reason()))
+                        .setErrorCode(ErrorTable.code(rejected.rejected().reason()))
                 : new HeartbeatResponseData();
     }
 }

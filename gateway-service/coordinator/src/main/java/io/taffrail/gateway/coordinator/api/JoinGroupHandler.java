@@ -1,11 +1,11 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Participant;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Participant;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -28,10 +28,10 @@ final class JoinGroupHandler implements ApiHandler {
     private static final short WITH_PROTOCOL_TYPE = 7;
     private static final short WITH_SKIPPED_ASSIGNMENT = 9;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    JoinGroupHandler(Shards shards) {
-        this.shards = shards;
+    JoinGroupHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -43,15 +43,16 @@ final class JoinGroupHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(JoinGroupRequestData.class);
         short version = exchange.version();
-        shards.ask(join(request, version, exchange))
-                .thenAccept(answer ->
+        coordinator
+                .route(join(request, version, exchange))
+                .thenAccept(response ->
                         exchange.respond(
-                                switch (answer) {
-                                    case Answer.Given<JoinAnswer> given ->
+                                switch (response) {
+                                    case CallResult.Success<JoinResult> given ->
                                             response(given.value(), version);
-                                    case Answer.Refused<JoinAnswer> refused ->
-                                            refusal(
-                                                    ErrorTable.error(refused.rejected().reason()),
+                                    case CallResult.Failure<JoinResult> rejected ->
+                                            errorResponse(
+                                                    ErrorTable.error(rejected.rejected().reason()),
                                                     request.memberId(),
                                                     version);
                                 }));
@@ -78,11 +79,11 @@ final class JoinGroupHandler implements ApiHandler {
                 version >= WITH_SKIPPED_ASSIGNMENT);
     }
 
-    private static JoinGroupResponseData response(JoinAnswer answer, short version) {
-        return switch (answer) {
-            case JoinAnswer.ComeAgain again ->
-                    refusal(Errors.MEMBER_ID_REQUIRED, again.memberId(), version);
-            case JoinAnswer.Joined joined ->
+    private static JoinGroupResponseData response(JoinResult response, short version) {
+        return switch (response) {
+            case JoinResult.MemberIdRequired again ->
+                    errorResponse(Errors.MEMBER_ID_REQUIRED, again.memberId(), version);
+            case JoinResult.Joined joined ->
                     new JoinGroupResponseData()
                             .setMemberId(joined.memberId())
                             .setGenerationId(joined.generation())
@@ -102,7 +103,8 @@ final class JoinGroupHandler implements ApiHandler {
                 .setMetadata(member.metadata().bytes());
     }
 
-    private static JoinGroupResponseData refusal(Errors error, String memberId, short version) {
+    private static JoinGroupResponseData errorResponse(
+            Errors error, String memberId, short version) {
         return new JoinGroupResponseData()
                 .setErrorCode(error.code())
                 .setMemberId(memberId)

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
 import io.taffrail.gateway.coordinator.group.classic.LeaveResult;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -23,10 +23,10 @@ final class LeaveGroupHandler implements ApiHandler {
 
     private static final short WITH_MANY = 3;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    LeaveGroupHandler(Shards shards) {
-        this.shards = shards;
+    LeaveGroupHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -48,19 +48,20 @@ final class LeaveGroupHandler implements ApiHandler {
                                                 each.reason()))
                                 .toList()
                         : List.of(new LeavingMember(request.memberId(), null, null));
-        shards.ask(new Leave(request.groupId(), leavers))
-                .thenAccept(answer ->
+        coordinator
+                .route(new Leave(request.groupId(), leavers))
+                .thenAccept(response ->
                         exchange.respond(
-                                switch (answer) {
-                                    case Answer.Given<List<LeaveResult>> given ->
+                                switch (response) {
+                                    case CallResult.Success<List<LeaveResult>> given ->
                                             namesMany
                                                     ? ofMany(given.value())
                                                     : ofOne(given.value().getFirst());
-                                    case Answer.Refused<List<LeaveResult>> refused ->
+                                    case CallResult.Failure<List<LeaveResult>> rejected ->
                                             new LeaveGroupResponseData()
                                                     .setErrorCode(
                                                             ErrorTable.code(
-                                                                    refused.rejected().reason()));
+                                                                    rejected.rejected().reason()));
                                 }));
     }
 
@@ -81,8 +82,6 @@ final class LeaveGroupHandler implements ApiHandler {
     }
 
     private static short code(LeaveResult left) {
-        return left.refused() == null
-                ? Errors.NONE.code()
-                : ErrorTable.code(left.refused().reason());
+        return left.error() == null ? Errors.NONE.code() : ErrorTable.code(left.error().reason());
     }
 }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -20,10 +20,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 final class ListGroupsHandler implements ApiHandler {
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    ListGroupsHandler(Shards shards) {
-        this.shards = shards;
+    ListGroupsHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -34,25 +34,26 @@ final class ListGroupsHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(ListGroupsRequestData.class);
-        shards.askAll(new ListGroups())
-                .thenAccept(answers -> exchange.respond(response(request, answers)));
+        coordinator
+                .submitToAll(new ListGroups())
+                .thenAccept(responses -> exchange.respond(response(request, responses)));
     }
 
     private static ListGroupsResponseData response(
-            ListGroupsRequestData request, List<Answer<List<Listed>>> answers) {
+            ListGroupsRequestData request, List<CallResult<List<Listed>>> responses) {
         var response = new ListGroupsResponseData();
-        for (Answer<List<Listed>> answer : answers) {
-            switch (answer) {
-                case Answer.Refused<List<Listed>> refused -> {
+        for (CallResult<List<Listed>> result : responses) {
+            switch (result) {
+                case CallResult.Failure<List<Listed>> rejected -> {
                     // A partial list would look complete.
                     return new ListGroupsResponseData()
-                            .setErrorCode(ErrorTable.code(refused.rejected().reason()));
+                            .setErrorCode(ErrorTable.code(rejected.rejected().reason()));
                 }
-                case Answer.Given<List<Listed>> given ->
+                case CallResult.Success<List<Listed>> given ->
                         given.value().stream()
-                                .filter(group -> isAsked(request.statesFilter(), group.state()))
+                                .filter(group -> matches(request.statesFilter(), group.state()))
                                 .filter(group ->
-                                        isAsked(request.typesFilter(), group.type().wireName()))
+                                        matches(request.typesFilter(), group.type().wireName()))
                                 .map(ListGroupsHandler::listed)
                                 .forEach(response.groups()::add);
             }
@@ -60,7 +61,7 @@ final class ListGroupsHandler implements ApiHandler {
         return response;
     }
 
-    private static boolean isAsked(List<String> filter, String value) {
+    private static boolean matches(List<String> filter, String value) {
         return filter.isEmpty()
                 || filter.stream()
                         .anyMatch(wanted ->

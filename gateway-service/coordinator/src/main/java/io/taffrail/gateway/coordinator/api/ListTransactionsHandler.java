@@ -5,7 +5,7 @@ import com.google.re2j.PatternSyntaxException;
 import io.taffrail.gateway.coordinator.transaction.Transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.ListAll;
 import io.taffrail.gateway.coordinator.transaction.TransactionStatus;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -33,11 +33,11 @@ final class ListTransactionsHandler implements ApiHandler {
                     .map(TransactionStatus::wireName)
                     .collect(Collectors.toUnmodifiableSet());
 
-    private final TransactionShards shards;
+    private final TransactionRequestRouter coordinator;
     private final Clock clock;
 
-    ListTransactionsHandler(TransactionShards shards, Clock clock) {
-        this.shards = shards;
+    ListTransactionsHandler(TransactionRequestRouter coordinator, Clock clock) {
+        this.coordinator = coordinator;
         this.clock = clock;
     }
 
@@ -59,28 +59,29 @@ final class ListTransactionsHandler implements ApiHandler {
                             .setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code()));
             return;
         }
-        shards.askAll(new ListAll())
-                .thenAccept(answers -> exchange.respond(response(request, pattern, answers)));
+        coordinator
+                .submitToAll(new ListAll())
+                .thenAccept(responses -> exchange.respond(response(request, pattern, responses)));
     }
 
     private ListTransactionsResponseData response(
             ListTransactionsRequestData request,
             @Nullable Pattern pattern,
-            List<Answer<List<Transaction>>> answers) {
+            List<CallResult<List<Transaction>>> responses) {
         var response = new ListTransactionsResponseData();
         request.stateFilters().stream()
                 .filter(state -> !STATES.contains(state))
                 .forEach(response.unknownStateFilters()::add);
-        for (Answer<List<Transaction>> answer : answers) {
-            switch (answer) {
-                case Answer.Refused<List<Transaction>> refused -> {
+        for (CallResult<List<Transaction>> result : responses) {
+            switch (result) {
+                case CallResult.Failure<List<Transaction>> rejected -> {
                     // A partial list would look complete.
                     return new ListTransactionsResponseData()
-                            .setErrorCode(ErrorTable.code(refused.rejected().reason()));
+                            .setErrorCode(ErrorTable.code(rejected.rejected().reason()));
                 }
-                case Answer.Given<List<Transaction>> given ->
+                case CallResult.Success<List<Transaction>> given ->
                         given.value().stream()
-                                .filter(each -> isAsked(request, pattern, each))
+                                .filter(each -> matches(request, pattern, each))
                                 .map(ListTransactionsHandler::listed)
                                 .forEach(response.transactionStates()::add);
             }
@@ -88,7 +89,7 @@ final class ListTransactionsHandler implements ApiHandler {
         return response;
     }
 
-    private boolean isAsked(
+    private boolean matches(
             ListTransactionsRequestData request, @Nullable Pattern pattern, Transaction each) {
         boolean isOpen = each.status() == TransactionStatus.ONGOING || each.status().isEnding();
         boolean isLong =

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Identified;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -15,48 +15,52 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NewProducerIds {
 
-    private final TransactionShards shards;
-    private final Supplier<CompletableFuture<Answer<ProducerIdentity>>> free;
+    private final TransactionRequestRouter coordinator;
+    private final Supplier<CompletableFuture<CallResult<ProducerIdentity>>> free;
 
     /**
      * @param free returns a new identity on each call
      */
     public NewProducerIds(
-            TransactionShards shards, Supplier<CompletableFuture<Answer<ProducerIdentity>>> free) {
-        this.shards = shards;
+            TransactionRequestRouter coordinator,
+            Supplier<CompletableFuture<CallResult<ProducerIdentity>>> free) {
+        this.coordinator = coordinator;
         this.free = free;
     }
 
     /** An identity for a producer without a transactional id. */
-    CompletableFuture<Answer<ProducerIdentity>> next() {
+    CompletableFuture<CallResult<ProducerIdentity>> next() {
         return free.get();
     }
 
     /**
      * @param request creates the request from a new producer id, or from null
      */
-    public CompletableFuture<Answer<ProducerIdentity>> ask(
+    public CompletableFuture<CallResult<ProducerIdentity>> submit(
             Function<@Nullable Long, TransactionRequest<Identified>> request) {
-        return shards.ask(request.apply(null))
-                .thenCompose(answer ->
-                        needsNewId(answer)
-                                ? free.get().thenCompose(id -> askWith(id, request))
+        return coordinator
+                .submit(request.apply(null))
+                .thenCompose(response ->
+                        needsNewId(response)
+                                ? free.get().thenCompose(id -> submitWith(id, request))
                                 : CompletableFuture.completedFuture(
-                                        answer.map(NewProducerIds::of)));
+                                        response.map(NewProducerIds::of)));
     }
 
-    private static boolean needsNewId(Answer<Identified> answer) {
-        return answer instanceof Answer.Given<Identified> given && given.value().producer() == null;
+    private static boolean needsNewId(CallResult<Identified> response) {
+        return response instanceof CallResult.Success<Identified> given
+                && given.value().producer() == null;
     }
 
-    private CompletableFuture<Answer<ProducerIdentity>> askWith(
-            Answer<ProducerIdentity> free,
+    private CompletableFuture<CallResult<ProducerIdentity>> submitWith(
+            CallResult<ProducerIdentity> free,
             Function<@Nullable Long, TransactionRequest<Identified>> request) {
         return switch (free) {
-            case Answer.Refused<ProducerIdentity> _ -> CompletableFuture.completedFuture(free);
-            case Answer.Given<ProducerIdentity> given ->
-                    shards.ask(request.apply(given.value().id()))
-                            .thenApply(answer -> answer.map(NewProducerIds::of));
+            case CallResult.Failure<ProducerIdentity> _ -> CompletableFuture.completedFuture(free);
+            case CallResult.Success<ProducerIdentity> given ->
+                    coordinator
+                            .submit(request.apply(given.value().id()))
+                            .thenApply(response -> response.map(NewProducerIds::of));
         };
     }
 

@@ -3,13 +3,13 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -35,11 +35,11 @@ final class OffsetCommitHandler implements ApiHandler {
     private static final int TOPIC_IDS_FROM = 10;
     private static final int GROUP_ID_NOT_FOUND_FROM = 9;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
     private final Supplier<MetadataImage> image;
 
-    OffsetCommitHandler(Shards shards, Supplier<MetadataImage> image) {
-        this.shards = shards;
+    OffsetCommitHandler(GroupRequestRouter coordinator, Supplier<MetadataImage> image) {
+        this.coordinator = coordinator;
         this.image = image;
     }
 
@@ -53,40 +53,41 @@ final class OffsetCommitHandler implements ApiHandler {
         var request = exchange.request(OffsetCommitRequestData.class);
         var response = new OffsetCommitResponseData();
         List<Offset> offsets = new ArrayList<>();
-        List<OffsetCommitResponsePartition> places = new ArrayList<>();
+        List<OffsetCommitResponsePartition> results = new ArrayList<>();
         boolean byId = exchange.version() >= TOPIC_IDS_FROM;
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            var answered =
+            var topicResult =
                     new OffsetCommitResponseTopic()
                             .setName(topic.name())
                             .setTopicId(topic.topicId());
-            response.topics().add(answered);
+            response.topics().add(topicResult);
             TopicImage known =
                     byId
-                            ? image.get().topic(Ids.java(topic.topicId()))
+                            ? image.get().topic(WireIds.java(topic.topicId()))
                             : image.get().topic(topic.name());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
-                var place =
+                var partitionResult =
                         new OffsetCommitResponsePartition()
                                 .setPartitionIndex(partition.partitionIndex());
-                answered.partitions().add(place);
+                topicResult.partitions().add(partitionResult);
                 if (known == null || known.partition(partition.partitionIndex()) == null) {
-                    place.setErrorCode(ErrorTable.code(absence(known, byId)));
+                    partitionResult.setErrorCode(ErrorTable.code(notFoundError(known, byId)));
                 } else {
-                    places.add(place);
+                    results.add(partitionResult);
                     offsets.add(offset(known, partition));
                 }
             }
         }
-        boolean isWorthAsking = !offsets.isEmpty() || request.topics().isEmpty();
-        if (!isWorthAsking) {
+        boolean needsCoordinator = !offsets.isEmpty() || request.topics().isEmpty();
+        if (!needsCoordinator) {
             exchange.respond(response);
             return;
         }
-        shards.askInOrder(commit(request, exchange.version(), offsets), exchange.sentAfterNs())
-                .thenAccept(answer -> {
-                    fill(places, answer);
-                    if (isOfAnother(answer)) {
+        coordinator
+                .submitInOrder(commit(request, exchange.version(), offsets), exchange.sentAfterNs())
+                .thenAccept(result -> {
+                    fill(results, result);
+                    if (isNotCoordinator(result)) {
                         // Other requests in flight on this connection may be overtaken by those on
                         // a new one; see OwnershipPeriod.
                         exchange.respondLast(response);
@@ -96,12 +97,12 @@ final class OffsetCommitHandler implements ApiHandler {
                 });
     }
 
-    private static boolean isOfAnother(Answer<Results> answer) {
-        return answer instanceof Answer.Refused<Results> refused
-                && refused.rejected().reason() == ErrorCode.NOT_COORDINATOR;
+    private static boolean isNotCoordinator(CallResult<Results> response) {
+        return response instanceof CallResult.Failure<Results> rejected
+                && rejected.rejected().reason() == ErrorCode.NOT_COORDINATOR;
     }
 
-    private static ErrorCode absence(@Nullable TopicImage known, boolean byId) {
+    private static ErrorCode notFoundError(@Nullable TopicImage known, boolean byId) {
         return known == null && byId
                 ? ErrorCode.UNKNOWN_TOPIC_ID
                 : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
@@ -130,15 +131,16 @@ final class OffsetCommitHandler implements ApiHandler {
                 offsets);
     }
 
-    private static void fill(List<OffsetCommitResponsePartition> places, Answer<Results> answer) {
-        for (int i = 0; i < places.size(); i++) {
-            Rejected refused =
-                    switch (answer) {
-                        case Answer.Given<Results> given -> given.value().refusals().get(i);
-                        case Answer.Refused<Results> all -> all.rejected();
+    private static void fill(
+            List<OffsetCommitResponsePartition> results, CallResult<Results> response) {
+        for (int i = 0; i < results.size(); i++) {
+            Rejection rejected =
+                    switch (response) {
+                        case CallResult.Success<Results> given -> given.value().rejections().get(i);
+                        case CallResult.Failure<Results> all -> all.rejected();
                     };
-            if (refused != null) {
-                places.get(i).setErrorCode(ErrorTable.code(refused.reason()));
+            if (rejected != null) {
+                results.get(i).setErrorCode(ErrorTable.code(rejected.reason()));
             }
         }
     }

@@ -2,9 +2,9 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Delete;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -25,11 +25,11 @@ import org.apache.kafka.common.protocol.Errors;
 /** OffsetDelete 0 (KIP-496). */
 final class OffsetDeleteHandler implements ApiHandler {
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
     private final Supplier<MetadataImage> image;
 
-    OffsetDeleteHandler(Shards shards, Supplier<MetadataImage> image) {
-        this.shards = shards;
+    OffsetDeleteHandler(GroupRequestRouter coordinator, Supplier<MetadataImage> image) {
+        this.coordinator = coordinator;
         this.image = image;
     }
 
@@ -48,41 +48,42 @@ final class OffsetDeleteHandler implements ApiHandler {
         }
         var response = new OffsetDeleteResponseData();
         List<TopicPartition> partitions = new ArrayList<>();
-        List<OffsetDeleteResponsePartition> places = new ArrayList<>();
+        List<OffsetDeleteResponsePartition> results = new ArrayList<>();
         for (OffsetDeleteRequestTopic topic : request.topics()) {
-            var answered = new OffsetDeleteResponseTopic().setName(topic.name());
-            response.topics().add(answered);
+            var topicResult = new OffsetDeleteResponseTopic().setName(topic.name());
+            response.topics().add(topicResult);
             for (OffsetDeleteRequestPartition partition : topic.partitions()) {
-                var place =
+                var partitionResult =
                         new OffsetDeleteResponsePartition()
                                 .setPartitionIndex(partition.partitionIndex());
-                answered.partitions().add(place);
+                topicResult.partitions().add(partitionResult);
                 if (image.get().partition(topic.name(), partition.partitionIndex()) == null) {
-                    place.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+                    partitionResult.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
                 } else {
                     partitions.add(new TopicPartition(topic.name(), partition.partitionIndex()));
-                    places.add(place);
+                    results.add(partitionResult);
                 }
             }
         }
-        shards.ask(new Delete(request.groupId(), partitions))
-                .thenAccept(answer -> exchange.respond(filled(response, places, answer)));
+        coordinator
+                .route(new Delete(request.groupId(), partitions))
+                .thenAccept(result -> exchange.respond(filled(response, results, result)));
     }
 
     private static OffsetDeleteResponseData filled(
             OffsetDeleteResponseData response,
-            List<OffsetDeleteResponsePartition> places,
-            Answer<Results> answer) {
-        switch (answer) {
-            case Answer.Refused<Results> refused -> {
+            List<OffsetDeleteResponsePartition> results,
+            CallResult<Results> result) {
+        switch (result) {
+            case CallResult.Failure<Results> rejected -> {
                 return new OffsetDeleteResponseData()
-                        .setErrorCode(ErrorTable.code(refused.rejected().reason()));
+                        .setErrorCode(ErrorTable.code(rejected.rejected().reason()));
             }
-            case Answer.Given<Results> given -> {
-                for (int i = 0; i < places.size(); i++) {
-                    Rejected refused = given.value().refusals().get(i);
-                    if (refused != null) {
-                        places.get(i).setErrorCode(ErrorTable.code(refused.reason()));
+            case CallResult.Success<Results> given -> {
+                for (int i = 0; i < results.size(); i++) {
+                    Rejection rejected = given.value().rejections().get(i);
+                    if (rejected != null) {
+                        results.get(i).setErrorCode(ErrorTable.code(rejected.reason()));
                     }
                 }
                 return response;

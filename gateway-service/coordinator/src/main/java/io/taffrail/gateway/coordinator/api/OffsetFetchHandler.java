@@ -3,11 +3,11 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -43,11 +43,11 @@ final class OffsetFetchHandler implements ApiHandler {
     private static final int GROUP_ERROR_FROM = 2;
     private static final long NO_OFFSET = -1;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
     private final Supplier<MetadataImage> image;
 
-    OffsetFetchHandler(Shards shards, Supplier<MetadataImage> image) {
-        this.shards = shards;
+    OffsetFetchHandler(GroupRequestRouter coordinator, Supplier<MetadataImage> image) {
+        this.coordinator = coordinator;
         this.image = image;
     }
 
@@ -62,15 +62,15 @@ final class OffsetFetchHandler implements ApiHandler {
         boolean byId = exchange.version() >= TOPIC_IDS_FROM;
         List<OffsetFetchRequestGroup> groups =
                 exchange.version() >= MANY_GROUPS_FROM ? request.groups() : List.of(only(request));
-        List<CompletableFuture<OffsetFetchResponseGroup>> answers =
-                groups.stream().map(group -> ask(group, byId, request.requireStable())).toList();
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        List<CompletableFuture<OffsetFetchResponseGroup>> responses =
+                groups.stream().map(group -> fetch(group, byId, request.requireStable())).toList();
+        CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> {
-                    var answered = answers.stream().map(CompletableFuture::join).toList();
+                    var fetched = responses.stream().map(CompletableFuture::join).toList();
                     exchange.respond(
                             exchange.version() >= MANY_GROUPS_FROM
-                                    ? new OffsetFetchResponseData().setGroups(answered)
-                                    : single(answered.getFirst(), groups.getFirst(), exchange));
+                                    ? new OffsetFetchResponseData().setGroups(fetched)
+                                    : single(fetched.getFirst(), groups.getFirst(), exchange));
                 });
     }
 
@@ -90,25 +90,26 @@ final class OffsetFetchHandler implements ApiHandler {
                                         .toList());
     }
 
-    private CompletableFuture<OffsetFetchResponseGroup> ask(
+    private CompletableFuture<OffsetFetchResponseGroup> fetch(
             OffsetFetchRequestGroup group, boolean byId, boolean isStable) {
         var response = new OffsetFetchResponseGroup().setGroupId(group.groupId());
-        Map<TopicPartition, OffsetFetchResponsePartitions> places = new HashMap<>();
-        List<TopicPartition> asked =
-                group.topics() == null ? null : place(group.topics(), byId, response, places);
-        return shards.ask(new Fetch(group.groupId(), group.memberId(), group.memberEpoch(), asked))
-                .thenApply(answer -> {
-                    switch (answer) {
-                        case Answer.Refused<List<Found>> refused ->
-                                response.setErrorCode(ErrorTable.code(refused.rejected().reason()))
+        Map<TopicPartition, OffsetFetchResponsePartitions> results = new HashMap<>();
+        List<TopicPartition> requested =
+                group.topics() == null ? null : addResults(group.topics(), byId, response, results);
+        return coordinator
+                .route(new Fetch(group.groupId(), group.memberId(), group.memberEpoch(), requested))
+                .thenApply(result -> {
+                    switch (result) {
+                        case CallResult.Failure<List<Found>> rejected ->
+                                response.setErrorCode(ErrorTable.code(rejected.rejected().reason()))
                                         .setTopics(List.of());
-                        case Answer.Given<List<Found>> given when asked == null ->
+                        case CallResult.Success<List<Found>> given when requested == null ->
                                 response.setTopics(all(given.value(), byId, isStable));
-                        case Answer.Given<List<Found>> given ->
+                        case CallResult.Success<List<Found>> given ->
                                 given.value()
                                         .forEach(found ->
                                                 fill(
-                                                        places.get(found.partition()),
+                                                        results.get(found.partition()),
                                                         found,
                                                         isStable));
                     }
@@ -120,34 +121,35 @@ final class OffsetFetchHandler implements ApiHandler {
      * Adds a response entry for each requested partition, and returns the partitions whose topic
      * name is known.
      */
-    private List<TopicPartition> place(
+    private List<TopicPartition> addResults(
             List<OffsetFetchRequestTopics> topics,
             boolean byId,
             OffsetFetchResponseGroup response,
-            Map<TopicPartition, OffsetFetchResponsePartitions> places) {
-        List<TopicPartition> asked = new ArrayList<>();
+            Map<TopicPartition, OffsetFetchResponsePartitions> results) {
+        List<TopicPartition> requested = new ArrayList<>();
         for (OffsetFetchRequestTopics topic : topics) {
-            var answered =
+            var fetched =
                     new OffsetFetchResponseTopics()
                             .setName(topic.name())
                             .setTopicId(topic.topicId());
-            response.topics().add(answered);
+            response.topics().add(fetched);
             String name = byId ? name(topic) : topic.name();
             for (int index : topic.partitionIndexes()) {
-                var place = unknown(index);
-                answered.partitions().add(place);
+                var partitionResult = unknown(index);
+                fetched.partitions().add(partitionResult);
                 if (name == null) {
-                    place.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
-                } else if (places.putIfAbsent(new TopicPartition(name, index), place) == null) {
-                    asked.add(new TopicPartition(name, index));
+                    partitionResult.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
+                } else if (results.putIfAbsent(new TopicPartition(name, index), partitionResult)
+                        == null) {
+                    requested.add(new TopicPartition(name, index));
                 }
             }
         }
-        return asked;
+        return requested;
     }
 
     private @Nullable String name(OffsetFetchRequestTopics topic) {
-        TopicImage known = image.get().topic(Ids.java(topic.topicId()));
+        TopicImage known = image.get().topic(WireIds.java(topic.topicId()));
         return known == null ? null : known.name();
     }
 
@@ -159,16 +161,16 @@ final class OffsetFetchHandler implements ApiHandler {
             if (byId && known == null) {
                 continue;
             }
-            var place = unknown(offset.partition().partition());
-            fill(place, offset, isStable);
-            topics.computeIfAbsent(name, _ -> topic(name, known)).partitions().add(place);
+            var partitionResult = unknown(offset.partition().partition());
+            fill(partitionResult, offset, isStable);
+            topics.computeIfAbsent(name, _ -> topic(name, known)).partitions().add(partitionResult);
         }
         return new ArrayList<>(topics.values());
     }
 
     private static OffsetFetchResponseTopics topic(String name, @Nullable TopicImage known) {
         var topic = new OffsetFetchResponseTopics().setName(name);
-        return known == null ? topic : topic.setTopicId(Ids.wire(known.id()));
+        return known == null ? topic : topic.setTopicId(WireIds.wire(known.id()));
     }
 
     private static OffsetFetchResponsePartitions unknown(int index) {
@@ -182,12 +184,15 @@ final class OffsetFetchHandler implements ApiHandler {
      * @param isStable whether to withhold an offset that an open transaction may change
      */
     private static void fill(
-            @Nullable OffsetFetchResponsePartitions place, Found found, boolean isStable) {
+            @Nullable OffsetFetchResponsePartitions partitionResult,
+            Found found,
+            boolean isStable) {
         CommittedOffset offset = found.offset();
-        if (place != null && isStable && found.isOpen()) {
-            place.setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code());
-        } else if (place != null && offset != null) {
-            place.setCommittedOffset(offset.offset())
+        if (partitionResult != null && isStable && found.isOpen()) {
+            partitionResult.setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code());
+        } else if (partitionResult != null && offset != null) {
+            partitionResult
+                    .setCommittedOffset(offset.offset())
                     .setCommittedLeaderEpoch(offset.leaderEpoch())
                     .setMetadata(offset.metadata());
         }
@@ -195,20 +200,20 @@ final class OffsetFetchHandler implements ApiHandler {
 
     /** Converts the result to the format of the single-group versions. */
     private static OffsetFetchResponseData single(
-            OffsetFetchResponseGroup group, OffsetFetchRequestGroup asked, Exchange exchange) {
+            OffsetFetchResponseGroup group, OffsetFetchRequestGroup requested, Exchange exchange) {
         var response = new OffsetFetchResponseData();
         boolean hasGroupError = exchange.version() >= GROUP_ERROR_FROM;
         if (hasGroupError) {
             response.setErrorCode(group.errorCode());
         }
-        boolean isRefused = group.errorCode() != Errors.NONE.code();
-        if (isRefused && !hasGroupError && asked.topics() != null) {
-            for (OffsetFetchRequestTopics topic : asked.topics()) {
-                var answered = new OffsetFetchResponseTopic().setName(topic.name());
-                response.topics().add(answered);
+        boolean isRejected = group.errorCode() != Errors.NONE.code();
+        if (isRejected && !hasGroupError && requested.topics() != null) {
+            for (OffsetFetchRequestTopics topic : requested.topics()) {
+                var fetched = new OffsetFetchResponseTopic().setName(topic.name());
+                response.topics().add(fetched);
                 topic.partitionIndexes()
                         .forEach(index ->
-                                answered.partitions()
+                                fetched.partitions()
                                         .add(
                                                 single(
                                                         unknown(index)

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -54,7 +54,7 @@ final class OffsetRecords {
             value.setLeaderEpoch(offset.leaderEpoch());
             if (offset.topicId() != null) {
                 version = VALUE_WITH_TOPIC_ID;
-                value.setTopicId(Ids.wire(offset.topicId()));
+                value.setTopicId(WireIds.wire(offset.topicId()));
             }
         }
         return MessageUtil.toVersionPrefixedByteBuffer(version, value);
@@ -77,6 +77,6 @@ final class OffsetRecords {
                 value.metadata(),
                 value.commitTimestamp(),
                 value.expireTimestamp(),
-                value.topicId().equals(Uuid.ZERO_UUID) ? null : Ids.java(value.topicId()));
+                value.topicId().equals(Uuid.ZERO_UUID) ? null : WireIds.java(value.topicId()));
     }
 }

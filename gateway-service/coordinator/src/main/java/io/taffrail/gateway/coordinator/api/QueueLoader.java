@@ -31,7 +31,7 @@ public final class QueueLoader {
 
     private static final long INTERVAL_MS = 5_000;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
     private final QueueLeaders leaders;
 
     // Guarded by this.
@@ -39,8 +39,8 @@ public final class QueueLoader {
     private long loadedIndex = -1;
     private boolean isRunning;
 
-    public QueueLoader(Shards shards, QueueLeaders leaders) {
-        this.shards = shards;
+    public QueueLoader(GroupRequestRouter coordinator, QueueLeaders leaders) {
+        this.coordinator = coordinator;
         this.leaders = leaders;
     }
 
@@ -57,13 +57,14 @@ public final class QueueLoader {
 
     private synchronized CompletableFuture<Boolean> load() {
         MetadataImage known = image;
-        return shards.askAll(new ListGroups())
+        return coordinator
+                .submitToAll(new ListGroups())
                 .thenComposeAsync(
-                        answers ->
+                        responses ->
                                 all(
-                                        answers,
-                                        answer ->
-                                                answer.fold(
+                                        responses,
+                                        response ->
+                                                response.fold(
                                                         groups ->
                                                                 all(
                                                                         groups,
@@ -84,9 +85,10 @@ public final class QueueLoader {
         if (group.type() != GroupType.SHARE || DeadLetter.isRedriveGroup(id)) {
             return completedFuture(true);
         }
-        return shards.ask(new ShareRequest.Describe(id))
-                .thenCompose(answer ->
-                        answer.fold(
+        return coordinator
+                .route(new ShareRequest.Describe(id))
+                .thenCompose(response ->
+                        response.fold(
                                 found ->
                                         all(
                                                 found.topics(),

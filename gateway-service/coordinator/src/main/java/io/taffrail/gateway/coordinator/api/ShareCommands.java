@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.api;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -24,7 +24,7 @@ final class ShareCommands {
     static CompletableFuture<List<QueueResult>> send(
             QueueLeaders leaders,
             String group,
-            Answer<TopicImage> topic,
+            CallResult<TopicImage> topic,
             Action action,
             List<Item> items) {
         return topic.fold(

@@ -3,14 +3,14 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.share.ShareProtocol;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Description;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.access.AuthorizedOperations;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -29,7 +29,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** ShareGroupHeartbeat 1 and ShareGroupDescribe 1 (KIP-932). */
-record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
+record ShareGroupHandlers(GroupRequestRouter coordinator, Supplier<MetadataImage> image) {
 
     /** A handler whose response comes from a future. */
     record Handler(ApiRange range, Function<Exchange, CompletableFuture<? extends ApiMessage>> work)
@@ -60,13 +60,13 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                 .thenApply(_ -> all.stream().map(CompletableFuture::join).toList());
     }
 
-    CompletableFuture<Answer<Description>> describe(Exchange exchange, String groupId) {
+    CompletableFuture<CallResult<Description>> describe(Exchange exchange, String groupId) {
         if (exchange.access().allows(Operation.DESCRIBE, ResourceKind.GROUP, groupId)) {
-            return shards.ask(new ShareRequest.Describe(groupId));
+            return coordinator.route(new ShareRequest.Describe(groupId));
         }
-        exchange.noteLack();
+        exchange.recordDenial();
         return CompletableFuture.completedFuture(
-                Answer.refused(
+                CallResult.failure(
                         ErrorCode.GROUP_AUTHORIZATION_FAILED,
                         "DESCRIBE on group " + groupId + " is required: add an ACL"));
     }
@@ -74,8 +74,9 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
     private CompletableFuture<ShareGroupHeartbeatResponseData> heartbeat(Exchange exchange) {
         var request = exchange.request(ShareGroupHeartbeatRequestData.class);
         var response = new ShareGroupHeartbeatResponseData();
-        return shards.ask(
-                        new ShareRequest.Beat(
+        return coordinator
+                .route(
+                        new ShareRequest.Heartbeat(
                                 request.groupId(),
                                 request.memberId(),
                                 request.memberEpoch(),
@@ -83,8 +84,8 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                                 request.subscribedTopicNames(),
                                 exchange.clientId(),
                                 String.valueOf(exchange.peer().getAddress())))
-                .thenApply(answer ->
-                        answer.fold(
+                .thenApply(result ->
+                        result.fold(
                                 assigned ->
                                         response.setMemberId(request.memberId())
                                                 .setMemberEpoch(assigned.memberEpoch())
@@ -104,7 +105,7 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                                                                                                         new ShareGroupHeartbeatResponseData
                                                                                                                         .TopicPartitions()
                                                                                                                 .setTopicId(
-                                                                                                                        Ids
+                                                                                                                        WireIds
                                                                                                                                 .wire(
                                                                                                                                         topic
                                                                                                                                                 .id()))
@@ -124,8 +125,8 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                         request.groupIds().stream()
                                 .map(id ->
                                         describe(exchange, id)
-                                                .thenApply(answer ->
-                                                        answer.flatMap(group ->
+                                                .thenApply(response ->
+                                                        response.flatMap(group ->
                                                                         visible(group, access))
                                                                 .fold(
                                                                         group ->
@@ -138,7 +139,7 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                                                                                                                         access,
                                                                                                                         id)
                                                                                                         : AuthorizedOperations
-                                                                                                                .UNTOLD),
+                                                                                                                .OMITTED),
                                                                         why ->
                                                                                 new DescribedGroup()
                                                                                         .setErrorCode(
@@ -153,13 +154,13 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                 .thenApply(groups -> new ShareGroupDescribeResponseData().setGroups(groups));
     }
 
-    private static Answer<Description> visible(Description group, Access access) {
+    private static CallResult<Description> visible(Description group, Access access) {
         return group.members().values().stream()
                         .flatMap(member -> member.topicNames().stream())
                         .allMatch(topic ->
                                 access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic))
-                ? Answer.of(group)
-                : Answer.refused(
+                ? CallResult.of(group)
+                : CallResult.failure(
                         ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                         "the group consumes topics that you are not authorized to describe");
     }
@@ -195,7 +196,7 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                                                                                         new ShareGroupDescribeResponseData
                                                                                                         .TopicPartitions()
                                                                                                 .setTopicId(
-                                                                                                        Ids
+                                                                                                        WireIds
                                                                                                                 .wire(
                                                                                                                         topic
                                                                                                                                 .id()))

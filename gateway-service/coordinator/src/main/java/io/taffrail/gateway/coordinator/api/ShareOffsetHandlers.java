@@ -8,15 +8,15 @@ import io.taffrail.gateway.coordinator.api.ShareGroupHandlers.Handler;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -55,7 +55,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * DescribeShareGroupOffsets 0–1, AlterShareGroupOffsets 0 and DeleteShareGroupOffsets 0 (KIP-932;
  * KIP-1226 lag). The coordinator knows the group's topics, and partition leaders do the work.
  */
-record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLeaders leaders) {
+record ShareOffsetHandlers(
+        GroupRequestRouter coordinator, Supplier<MetadataImage> image, QueueLeaders leaders) {
 
     List<ApiHandler> all() {
         return List.of(
@@ -65,21 +66,21 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
                 new Handler(ApiRange.of(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, 0), this::delete));
     }
 
-    private Answer<TopicImage> topic(Exchange exchange, Operation operation, String name) {
+    private CallResult<TopicImage> topic(Exchange exchange, Operation operation, String name) {
         if (!exchange.access().allows(operation, ResourceKind.TOPIC, name)) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     operation + " on topic " + name + " is required: add an ACL");
         }
         TopicImage topic = image.get().topic(name);
         return topic == null
-                ? Answer.refused(
+                ? CallResult.failure(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + name + " does not exist")
-                : Answer.of(topic);
+                : CallResult.of(topic);
     }
 
-    private static Uuid idOf(Answer<TopicImage> topic) {
-        return topic.fold(found -> Ids.wire(found.id()), _ -> Uuid.ZERO_UUID);
+    private static Uuid idOf(CallResult<TopicImage> topic) {
+        return topic.fold(found -> WireIds.wire(found.id()), _ -> Uuid.ZERO_UUID);
     }
 
     private CompletableFuture<DescribeShareGroupOffsetsResponseData> describe(Exchange exchange) {
@@ -93,22 +94,22 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
     }
 
     private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(
-            Exchange exchange, DescribeShareGroupOffsetsRequestGroup asked) {
-        var response = new DescribeShareGroupOffsetsResponseGroup().setGroupId(asked.groupId());
-        return new ShareGroupHandlers(shards, image)
-                .describe(exchange, asked.groupId())
-                .thenCompose(answer -> {
-                    if (answer instanceof Answer.Refused<?>(Rejected why)
+            Exchange exchange, DescribeShareGroupOffsetsRequestGroup requested) {
+        var response = new DescribeShareGroupOffsetsResponseGroup().setGroupId(requested.groupId());
+        return new ShareGroupHandlers(coordinator, image)
+                .describe(exchange, requested.groupId())
+                .thenCompose(result -> {
+                    if (result instanceof CallResult.Failure<?>(Rejection why)
                             && why.reason() != ErrorCode.GROUP_ID_NOT_FOUND) {
                         return completedFuture(
                                 response.setErrorCode(ErrorTable.code(why.reason()))
                                         .setErrorMessage(why.message()));
                     }
                     Stream<DescribeShareGroupOffsetsRequestTopic> topics =
-                            asked.topics() != null
-                                    ? asked.topics().stream()
+                            requested.topics() != null
+                                    ? requested.topics().stream()
                                     : existing(
-                                                    answer.fold(
+                                                    result.fold(
                                                             ShareRequest.Description::topics,
                                                             _ -> List.of()))
                                             .filter(each ->
@@ -122,7 +123,9 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
                                                             .setTopicName(each.name())
                                                             .setPartitions(
                                                                     Topic.of(each).numbers()));
-                    return allOf(topics.map(topic -> describe(exchange, asked.groupId(), topic)))
+                    return allOf(
+                                    topics.map(topic ->
+                                            describe(exchange, requested.groupId(), topic)))
                             .thenApply(response::setTopics);
                 });
     }
@@ -132,27 +135,27 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
     }
 
     private CompletableFuture<DescribeShareGroupOffsetsResponseTopic> describe(
-            Exchange exchange, String group, DescribeShareGroupOffsetsRequestTopic asked) {
-        Answer<TopicImage> topic = topic(exchange, Operation.DESCRIBE, asked.topicName());
+            Exchange exchange, String group, DescribeShareGroupOffsetsRequestTopic requested) {
+        CallResult<TopicImage> topic = topic(exchange, Operation.DESCRIBE, requested.topicName());
         return send(
                         leaders,
                         group,
                         topic,
                         Action.DESCRIBE,
-                        asked.partitions().stream().map(Item::of).toList())
+                        requested.partitions().stream().map(Item::of).toList())
                 .thenApply(results -> {
                     var response =
                             new DescribeShareGroupOffsetsResponseTopic()
-                                    .setTopicName(asked.topicName())
+                                    .setTopicName(requested.topicName())
                                     .setTopicId(idOf(topic));
                     for (int i = 0; i < results.size(); i++) {
                         var partition =
                                 new DescribeShareGroupOffsetsResponsePartition()
-                                        .setPartitionIndex(asked.partitions().get(i))
+                                        .setPartitionIndex(requested.partitions().get(i))
                                         .setStartOffset(-1)
                                         .setLeaderEpoch(-1);
                         QueueCounts counts = results.get(i).counts();
-                        Rejected error = results.get(i).error();
+                        Rejection error = results.get(i).error();
                         if (counts != null) {
                             partition
                                     .setStartOffset(counts.startOffset())
@@ -176,7 +179,7 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
     private CompletableFuture<AlterShareGroupOffsetsResponseData> alter(Exchange exchange) {
         var request = exchange.request(AlterShareGroupOffsetsRequestData.class);
         var response = new AlterShareGroupOffsetsResponseData();
-        Map<String, Answer<TopicImage>> topics = new HashMap<>();
+        Map<String, CallResult<TopicImage>> topics = new HashMap<>();
         request.topics()
                 .forEach(each ->
                         topics.put(
@@ -191,12 +194,13 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
         if (!resets && found.size() < topics.size()) {
             return completedFuture(
                     response.setErrorCode(
-                            Answer.all(topics)
+                            CallResult.all(topics)
                                     .fold(_ -> (short) 0, why -> ErrorTable.code(why.reason()))));
         }
-        return shards.ask(new ShareRequest.Register(request.groupId(), found, resets))
-                .thenCompose(answer -> {
-                    if (answer instanceof Answer.Refused<?>(Rejected why)) {
+        return coordinator
+                .route(new ShareRequest.Register(request.groupId(), found, resets))
+                .thenCompose(result -> {
+                    if (result instanceof CallResult.Failure<?>(Rejection why)) {
                         return completedFuture(
                                 response.setErrorCode(ErrorTable.code(why.reason()))
                                         .setErrorMessage(why.message()));
@@ -213,9 +217,9 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
 
     private CompletableFuture<AlterShareGroupOffsetsResponseTopic> reset(
             String group,
-            Map<String, Answer<TopicImage>> topics,
+            Map<String, CallResult<TopicImage>> topics,
             AlterShareGroupOffsetsRequestTopic requested) {
-        Answer<TopicImage> topic = Objects.requireNonNull(topics.get(requested.topicName()));
+        CallResult<TopicImage> topic = Objects.requireNonNull(topics.get(requested.topicName()));
         List<Item> items =
                 requested.partitions().stream()
                         .map(each -> new Item(each.partitionIndex(), each.startOffset(), 0))
@@ -229,7 +233,7 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
                     for (int i = 0; i < results.size(); i++) {
                         var partition = new AlterShareGroupOffsetsResponsePartition();
                         partition.setPartitionIndex(items.get(i).partition());
-                        Rejected error = results.get(i).error();
+                        Rejection error = results.get(i).error();
                         if (error != null) {
                             partition.setErrorCode(ErrorTable.code(error.reason()));
                             partition.setErrorMessage(error.message());
@@ -244,9 +248,10 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
         var request = exchange.request(DeleteShareGroupOffsetsRequestData.class);
         var response = new DeleteShareGroupOffsetsResponseData();
         String group = request.groupId();
-        return shards.ask(new ShareRequest.Forget(group, Set.of()))
-                .thenCompose(answer -> {
-                    if (answer instanceof Answer.Refused<?>(Rejected why)) {
+        return coordinator
+                .route(new ShareRequest.RemoveTopics(group, Set.of()))
+                .thenCompose(result -> {
+                    if (result instanceof CallResult.Failure<?>(Rejection why)) {
                         return completedFuture(
                                 response.setErrorCode(ErrorTable.code(why.reason()))
                                         .setErrorMessage(why.message()));
@@ -260,63 +265,66 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
 
     private CompletableFuture<DeleteShareGroupOffsetsResponseTopic> delete(
             Exchange exchange, String group, String name) {
-        Answer<TopicImage> topic = topic(exchange, Operation.READ, name);
+        CallResult<TopicImage> topic = topic(exchange, Operation.READ, name);
         var deleted =
                 new DeleteShareGroupOffsetsResponseTopic()
                         .setTopicName(name)
                         .setTopicId(idOf(topic));
         return topic.thenRequest(found -> delete(group, found))
                 .thenApply(result ->
-                        result instanceof Answer.Refused<?>(Rejected why)
+                        result instanceof CallResult.Failure<?>(Rejection why)
                                 ? deleted.setErrorCode(ErrorTable.code(why.reason()))
                                         .setErrorMessage(why.message())
                                 : deleted);
     }
 
     /** The group keeps the topic until all progress is deleted, so a failure can be retried. */
-    private CompletableFuture<Answer<ShareRequest.Description>> delete(
+    private CompletableFuture<CallResult<ShareRequest.Description>> delete(
             String group, TopicImage topic) {
-        Rejected inUse = image.get().access().queueDeletionObjection(topic.name(), group);
+        Rejection inUse = image.get().access().queueDeletionRejection(topic.name(), group);
         if (inUse != null) {
-            return completedFuture(Answer.refused(inUse));
+            return completedFuture(CallResult.failure(inUse));
         }
         List<Item> all = Topic.of(topic).numbers().stream().map(Item::of).toList();
-        var forget = new ShareRequest.Forget(group, Set.of(topic.id()));
+        var forget = new ShareRequest.RemoveTopics(group, Set.of(topic.id()));
         // While partition 0 has state, a missing partition is treated as an added one and
         // recreated.
         return deleteState(group, topic, all.subList(0, 1))
                 .thenCompose(first ->
                         first.thenRequest(
                                 _ -> deleteState(group, topic, all.subList(1, all.size()))))
-                .thenCompose(rest -> rest.thenRequest(_ -> shards.ask(forget)));
+                .thenCompose(rest -> rest.thenRequest(_ -> coordinator.route(forget)));
     }
 
-    private CompletableFuture<Answer<TopicImage>> deleteState(
+    private CompletableFuture<CallResult<TopicImage>> deleteState(
             String group, TopicImage topic, List<Item> partitions) {
-        return send(leaders, group, Answer.of(topic), Action.DELETE, partitions)
+        return send(leaders, group, CallResult.of(topic), Action.DELETE, partitions)
                 .thenApply(results -> {
-                    Rejected error = QueueResult.firstError(results);
+                    Rejection error = QueueResult.firstError(results);
                     return error == null
-                            ? Answer.of(topic)
-                            : Answer.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, error.message());
+                            ? CallResult.of(topic)
+                            : CallResult.failure(
+                                    ErrorCode.COORDINATOR_NOT_AVAILABLE, error.message());
                 });
     }
 
     /** Deletes a group of any type. A share group's progress is deleted first. */
-    CompletableFuture<Answer<DirectoryRequest.Deleted>> deleteGroup(String groupId) {
+    CompletableFuture<CallResult<DirectoryRequest.Deleted>> deleteGroup(String groupId) {
         var request = new DirectoryRequest.DeleteGroup(groupId);
-        return shards.ask(request)
+        return coordinator
+                .route(request)
                 .thenCompose(first ->
-                        first instanceof Answer.Refused<?>(Rejected why)
+                        first instanceof CallResult.Failure<?>(Rejection why)
                                         && why.reason() == ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC
                                 ? deleteProgress(groupId)
-                                        .thenCompose(
-                                                done -> done.thenRequest(_ -> shards.ask(request)))
+                                        .thenCompose(done ->
+                                                done.thenRequest(_ -> coordinator.route(request)))
                                 : completedFuture(first));
     }
 
-    private CompletableFuture<Answer<ShareRequest.Description>> deleteProgress(String group) {
-        return shards.ask(new ShareRequest.Forget(group, Set.of()))
+    private CompletableFuture<CallResult<ShareRequest.Description>> deleteProgress(String group) {
+        return coordinator
+                .route(new ShareRequest.RemoveTopics(group, Set.of()))
                 .thenCompose(found -> {
                     List<Topic> topics =
                             found.fold(ShareRequest.Description::topics, _ -> List.of());

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Member;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -66,7 +66,7 @@ final class ShareRecords {
                                                             .map(each ->
                                                                     new TopicPartitionsInfo()
                                                                             .setTopicId(
-                                                                                    Ids.wire(
+                                                                                    WireIds.wire(
                                                                                             each
                                                                                                     .id()))
                                                                             .setTopicName(
@@ -108,7 +108,7 @@ final class ShareRecords {
                                         .initializedTopics().stream()
                                                 .map(each ->
                                                         new Topic(
-                                                                Ids.java(each.topicId()),
+                                                                WireIds.java(each.topicId()),
                                                                 each.topicName(),
                                                                 each.partitions().size()))
                                                 .toList());

@@ -2,8 +2,8 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
-import io.taffrail.gateway.coordinator.group.classic.SyncAnswer;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.coordinator.group.classic.SyncResult;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -23,10 +23,10 @@ final class SyncGroupHandler implements ApiHandler {
 
     private static final short WITH_PROTOCOL = 5;
 
-    private final Shards shards;
+    private final GroupRequestRouter coordinator;
 
-    SyncGroupHandler(Shards shards) {
-        this.shards = shards;
+    SyncGroupHandler(GroupRequestRouter coordinator) {
+        this.coordinator = coordinator;
     }
 
     @Override
@@ -37,18 +37,21 @@ final class SyncGroupHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(SyncGroupRequestData.class);
-        boolean saysProtocol = request.protocolType() != null && request.protocolName() != null;
-        if (exchange.version() >= WITH_PROTOCOL && !saysProtocol) {
-            exchange.respond(refusal(Errors.INCONSISTENT_GROUP_PROTOCOL));
+        boolean hasProtocol = request.protocolType() != null && request.protocolName() != null;
+        if (exchange.version() >= WITH_PROTOCOL && !hasProtocol) {
+            exchange.respond(errorResponse(Errors.INCONSISTENT_GROUP_PROTOCOL));
             return;
         }
-        shards.ask(sync(request))
-                .thenAccept(answer ->
+        coordinator
+                .route(sync(request))
+                .thenAccept(response ->
                         exchange.respond(
-                                switch (answer) {
-                                    case Answer.Given<SyncAnswer> given -> response(given.value());
-                                    case Answer.Refused<SyncAnswer> refused ->
-                                            refusal(ErrorTable.error(refused.rejected().reason()));
+                                switch (response) {
+                                    case CallResult.Success<SyncResult> given ->
+                                            response(given.value());
+                                    case CallResult.Failure<SyncResult> rejected ->
+                                            errorResponse(
+                                                    ErrorTable.error(rejected.rejected().reason()));
                                 }));
     }
 
@@ -67,14 +70,14 @@ final class SyncGroupHandler implements ApiHandler {
                 assignments);
     }
 
-    private static SyncGroupResponseData response(SyncAnswer assigned) {
+    private static SyncGroupResponseData response(SyncResult assigned) {
         return new SyncGroupResponseData()
                 .setProtocolType(assigned.protocolType())
                 .setProtocolName(assigned.protocolName())
                 .setAssignment(assigned.assignment().bytes());
     }
 
-    private static SyncGroupResponseData refusal(Errors error) {
+    private static SyncGroupResponseData errorResponse(Errors error) {
         // As in Kafka: clients treat a loading coordinator as an unexpected error here.
         Errors known =
                 error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? Errors.REBALANCE_IN_PROGRESS : error;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.Call;
-import io.taffrail.gateway.coordinator.ShardPorts;
-import io.taffrail.gateway.coordinator.ShardRuntime;
+import io.taffrail.gateway.coordinator.CoordinatorPorts;
+import io.taffrail.gateway.coordinator.CoordinatorRuntime;
 import io.taffrail.gateway.coordinator.markers.MarkerDelivery;
 import io.taffrail.gateway.coordinator.transaction.MarkersDue;
 import io.taffrail.gateway.coordinator.transaction.TransactionMachine;
@@ -11,7 +11,7 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Done;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Marked;
 import io.taffrail.gateway.coordinator.transaction.TransactionSettings;
 import io.taffrail.gateway.coordinator.transaction.TransactionWritten;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
@@ -19,7 +19,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,32 +29,32 @@ import java.util.concurrent.CompletableFuture;
  * The transaction coordinator of this gateway, which runs the partitions of {@code
  * __transaction_state} that the gateway owns.
  */
-public final class TransactionCoordinator implements TransactionShards, AutoCloseable {
+public final class TransactionCoordinator implements TransactionRequestRouter, AutoCloseable {
 
     private static final String TOPIC = CoordinatedTopics.TRANSACTION_STATE;
 
-    private final ShardPorts ports;
+    private final CoordinatorPorts ports;
     private final Map<String, String> properties;
-    private final ShardRuntime<TransactionRequest<?>, TransactionWritten> runtime;
+    private final CoordinatorRuntime<TransactionRequest<?>, TransactionWritten> runtime;
     private volatile TransactionSettings settings = TransactionSettings.DEFAULT;
     private volatile int batchBytesMax = Integer.MAX_VALUE;
 
     /**
      * @param properties local settings under Kafka's names, which apply unless the cluster
-     * overrides them
+     *     overrides them
      */
     public TransactionCoordinator(
-            ShardPorts ports, TransactionMarkers markers, Map<String, String> properties) {
+            CoordinatorPorts ports, TransactionMarkers markers, Map<String, String> properties) {
         this.ports = ports;
         this.properties = Map.copyOf(properties);
         this.runtime =
-                new ShardRuntime<>(
+                new CoordinatorRuntime<>(
                         ports,
                         TOPIC,
                         () -> new TransactionMachine(() -> settings),
                         new TransactionRecords(),
                         () -> batchBytesMax,
-                        new MarkerDelivery(ports, markers, this::tellOfMarkers));
+                        new MarkerDelivery(ports, markers, this::onMarkersWritten));
     }
 
     /**
@@ -68,41 +68,43 @@ public final class TransactionCoordinator implements TransactionShards, AutoClos
         runtime.follow(image);
     }
 
-    private CompletableFuture<Boolean> tellOfMarkers(int shard, MarkersDue done) {
-        var answer = new CompletableFuture<Answer<Done>>();
+    private CompletableFuture<Boolean> onMarkersWritten(int coordinatorPartition, MarkersDue done) {
+        var response = new CompletableFuture<CallResult<Done>>();
         var marked = new Marked(done.transactionalId(), done);
-        runtime.submit(shard, Call.of(marked, answer));
-        return answer.thenApply(told -> told instanceof Answer.Given<Done>);
+        runtime.submit(coordinatorPartition, Call.of(marked, response));
+        return response.thenApply(result -> result instanceof CallResult.Success<Done>);
     }
 
     @Override
-    public <R> CompletableFuture<Answer<R>> ask(TransactionRequest<R> request) {
+    public <R> CompletableFuture<CallResult<R>> submit(TransactionRequest<R> request) {
         TopicImage topic = ports.image().get().topic(TOPIC);
         if (topic == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.NOT_COORDINATOR,
                             "no transactions exist yet: find the coordinator first"));
         }
-        var answer = new CompletableFuture<Answer<R>>();
+        var response = new CompletableFuture<CallResult<R>>();
         runtime.submit(
-                CoordinatorShards.shardOf(request.transactionalId(), topic.partitions().size()),
-                Call.of(request, answer));
-        return answer;
+                CoordinatorPartitioner.partitionOf(
+                        request.transactionalId(), topic.partitions().size()),
+                Call.of(request, response));
+        return response;
     }
 
     @Override
-    public <R> CompletableFuture<List<Answer<R>>> askAll(TransactionRequest<R> request) {
+    public <R> CompletableFuture<List<CallResult<R>>> submitToAll(TransactionRequest<R> request) {
         return runtime.owned()
-                .thenCompose(shards -> {
-                    var answers = new ArrayList<CompletableFuture<Answer<R>>>();
-                    for (int shard : shards) {
-                        var answer = new CompletableFuture<Answer<R>>();
-                        runtime.submit(shard, Call.of(request, answer));
-                        answers.add(answer);
+                .thenCompose(coordinatorPartitions -> {
+                    var responses = new ArrayList<CompletableFuture<CallResult<R>>>();
+                    for (int coordinatorPartition : coordinatorPartitions) {
+                        var response = new CompletableFuture<CallResult<R>>();
+                        runtime.submit(coordinatorPartition, Call.of(request, response));
+                        responses.add(response);
                     }
-                    return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                            .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+                    return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+                            .thenApply(
+                                    _ -> responses.stream().map(CompletableFuture::join).toList());
                 });
     }
 

@@ -5,6 +5,7 @@ import io.taffrail.protocol.errors.ErrorTable;
 
 /**
  * Maps rejections to the error codes that an API version supports.
+ *
  * @param fencedFrom the first version with PRODUCER_FENCED (KIP-588)
  * @param abortableFrom the first version with TRANSACTION_ABORTABLE (KIP-890)
  */

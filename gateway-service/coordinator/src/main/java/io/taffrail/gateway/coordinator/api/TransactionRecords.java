@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.api;
 
-import io.taffrail.gateway.coordinator.EntryCodec;
+import io.taffrail.gateway.coordinator.CoordinatorRecordCodec;
 import io.taffrail.gateway.coordinator.transaction.Transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionStatus;
 import io.taffrail.gateway.coordinator.transaction.TransactionWritten;
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  * The records of {@code __transaction_state}, in Kafka's schemas: TransactionLogKey (type 0) and
  * TransactionLogValue 0–1. Other record types are ignored.
  */
-public final class TransactionRecords implements EntryCodec<TransactionWritten> {
+public final class TransactionRecords implements CoordinatorRecordCodec<TransactionWritten> {
 
     private static final short TYPE = 0;
     private static final short VALUE = 1;
 
     /** Kafka's transaction versions. */
-    private static final short WITH_AN_EPOCH_EACH = 2;
+    private static final short TRANSACTION_V2 = 2;
 
-    private static final short WITH_ONE_EPOCH = 0;
+    private static final short TRANSACTION_V0 = 0;
 
     @Override
     public ByteBuffer key(TransactionWritten entry) {
@@ -60,7 +60,7 @@ public final class TransactionRecords implements EntryCodec<TransactionWritten> 
                 .setTransactionLastUpdateTimestampMs(value.updatedMs())
                 .setTransactionStartTimestampMs(value.startMs())
                 .setClientTransactionVersion(
-                        value.isEpochBumped() ? WITH_AN_EPOCH_EACH : WITH_ONE_EPOCH);
+                        value.isEpochBumped() ? TRANSACTION_V2 : TRANSACTION_V0);
     }
 
     private static List<PartitionsSchema> partitions(Set<TopicPartition> all) {
@@ -105,6 +105,6 @@ public final class TransactionRecords implements EntryCodec<TransactionWritten> 
                 partitions,
                 value.transactionStartTimestampMs(),
                 value.transactionLastUpdateTimestampMs(),
-                value.clientTransactionVersion() == WITH_AN_EPOCH_EACH);
+                value.clientTransactionVersion() == TRANSACTION_V2);
     }
 }

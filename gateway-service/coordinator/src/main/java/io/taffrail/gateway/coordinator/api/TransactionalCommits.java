@@ -5,9 +5,9 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Announced;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.api.TransactionPartitions.Verification;
 import java.util.concurrent.CompletableFuture;
@@ -20,39 +20,41 @@ import java.util.function.Function;
  */
 public final class TransactionalCommits {
 
-    private final Shards shards;
+    private final GroupRequestRouter groups;
     private final Function<Claim, CompletableFuture<Verification>> coordinators;
 
     /**
      * @param coordinators verifies that a coordinator partition is part of a transaction
      */
     public TransactionalCommits(
-            Shards shards, Function<Claim, CompletableFuture<Verification>> coordinators) {
-        this.shards = shards;
+            GroupRequestRouter groups,
+            Function<Claim, CompletableFuture<Verification>> coordinators) {
+        this.groups = groups;
         this.coordinators = coordinators;
     }
 
     /**
      * @param claim names the group's coordinator partition
      */
-    public CompletableFuture<Answer<Results>> commit(Commit commit, Claim claim) {
-        return shards.ask(new Announce(commit.groupId(), claim.producerId()))
-                .thenCompose(answer ->
-                        switch (answer) {
-                            case Answer.Refused<Announced> refused -> refused(refused.rejected());
-                            case Answer.Given<Announced> given ->
+    public CompletableFuture<CallResult<Results>> commit(Commit commit, Claim claim) {
+        return groups.route(new Announce(commit.groupId(), claim.producerId()))
+                .thenCompose(response ->
+                        switch (response) {
+                            case CallResult.Failure<Announced> rejected ->
+                                    rejected(rejected.rejected());
+                            case CallResult.Success<Announced> given ->
                                     confirm(commit, claim, given.value());
                         });
     }
 
-    private CompletableFuture<Answer<Results>> confirm(
+    private CompletableFuture<CallResult<Results>> confirm(
             Commit commit, Claim claim, Announced announcement) {
         return coordinators
                 .apply(claim)
                 .thenCompose(result ->
-                        result.objection().isPresent()
-                                ? refused(ofAnother(result.objection().get()))
-                                : shards.ask(
+                        result.rejection().isPresent()
+                                ? rejected(asRetriable(result.rejection().get()))
+                                : groups.route(
                                         new CommitInTransaction(
                                                 commit,
                                                 claim.producerId(),
@@ -65,14 +67,14 @@ public final class TransactionalCommits {
      * An error about the transaction's coordinator must not make the client look for another group
      * coordinator.
      */
-    private static Rejected ofAnother(Rejected why) {
+    private static Rejection asRetriable(Rejection why) {
         return why.reason() == ErrorCode.NOT_COORDINATOR
                         || why.reason() == ErrorCode.COORDINATOR_NOT_AVAILABLE
-                ? new Rejected(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, why.message())
+                ? new Rejection(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, why.message())
                 : why;
     }
 
-    private static CompletableFuture<Answer<Results>> refused(Rejected why) {
-        return CompletableFuture.completedFuture(Answer.refused(why));
+    private static CompletableFuture<CallResult<Results>> rejected(Rejection why) {
+        return CompletableFuture.completedFuture(CallResult.failure(why));
     }
 }

@@ -3,15 +3,15 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -40,8 +40,8 @@ final class TxnOffsetCommitHandler implements ApiHandler {
     private static final int ABORTABLE_FROM = 4;
     private static final long NO_RETENTION = -1;
 
-    private static final Answer<Results> NO_GROUPS =
-            Answer.refused(
+    private static final CallResult<Results> NO_GROUPS =
+            CallResult.failure(
                     ErrorCode.NOT_COORDINATOR, "no groups exist yet: find the coordinator first");
 
     private final TransactionalCommits commits;
@@ -62,21 +62,21 @@ final class TxnOffsetCommitHandler implements ApiHandler {
         var request = exchange.request(TxnOffsetCommitRequestData.class);
         var response = new TxnOffsetCommitResponseData();
         List<Offset> offsets = new ArrayList<>();
-        List<TxnOffsetCommitResponsePartition> places = new ArrayList<>();
+        List<TxnOffsetCommitResponsePartition> results = new ArrayList<>();
         MetadataImage now = image.get();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-            var answered = new TxnOffsetCommitResponseTopic().setName(topic.name());
-            response.topics().add(answered);
+            var topicResult = new TxnOffsetCommitResponseTopic().setName(topic.name());
+            response.topics().add(topicResult);
             TopicImage known = now.topic(topic.name());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
-                var place =
+                var partitionResult =
                         new TxnOffsetCommitResponsePartition()
                                 .setPartitionIndex(partition.partitionIndex());
-                answered.partitions().add(place);
+                topicResult.partitions().add(partitionResult);
                 if (known == null || known.partition(partition.partitionIndex()) == null) {
-                    place.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+                    partitionResult.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
                 } else {
-                    places.add(place);
+                    results.add(partitionResult);
                     offsets.add(offset(known, partition));
                 }
             }
@@ -85,9 +85,10 @@ final class TxnOffsetCommitHandler implements ApiHandler {
             exchange.respond(response);
             return;
         }
-        PartitionImage shard = CoordinatorShards.shardOf(request.groupId(), now);
-        if (shard == null) {
-            fill(places, NO_GROUPS, exchange.version());
+        PartitionImage coordinatorPartition =
+                CoordinatorPartitioner.partitionOf(request.groupId(), now);
+        if (coordinatorPartition == null) {
+            fill(results, NO_GROUPS, exchange.version());
             exchange.respond(response);
             return;
         }
@@ -97,11 +98,11 @@ final class TxnOffsetCommitHandler implements ApiHandler {
                         request.producerId(),
                         request.producerEpoch(),
                         CoordinatedTopics.CONSUMER_OFFSETS,
-                        shard.partition(),
+                        coordinatorPartition.partition(),
                         exchange.version() >= MAY_ADD_FROM);
         commits.commit(commitOf(request, offsets), claim)
-                .thenAccept(answer -> {
-                    fill(places, answer, exchange.version());
+                .thenAccept(result -> {
+                    fill(results, result, exchange.version());
                     exchange.respond(response);
                 });
     }
@@ -127,21 +128,24 @@ final class TxnOffsetCommitHandler implements ApiHandler {
     }
 
     private static void fill(
-            List<TxnOffsetCommitResponsePartition> places, Answer<Results> answer, short version) {
-        for (int i = 0; i < places.size(); i++) {
-            Rejected refused =
-                    switch (answer) {
-                        case Answer.Given<Results> given -> given.value().refusals().get(i);
-                        case Answer.Refused<Results> all -> all.rejected();
+            List<TxnOffsetCommitResponsePartition> results,
+            CallResult<Results> response,
+            short version) {
+        for (int i = 0; i < results.size(); i++) {
+            Rejection rejected =
+                    switch (response) {
+                        case CallResult.Success<Results> given -> given.value().rejections().get(i);
+                        case CallResult.Failure<Results> all -> all.rejected();
                     };
-            if (refused != null) {
-                places.get(i).setErrorCode(ErrorTable.code(asKnown(refused.reason(), version)));
+            if (rejected != null) {
+                results.get(i)
+                        .setErrorCode(ErrorTable.code(forVersion(rejected.reason(), version)));
             }
         }
     }
 
     /** Maps transient errors to the one code that every client retries. */
-    private static ErrorCode asKnown(ErrorCode reason, short version) {
+    private static ErrorCode forVersion(ErrorCode reason, short version) {
         return switch (reason) {
             case CONCURRENT_TRANSACTIONS, NETWORK_EXCEPTION ->
                     ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A committed position.
+ *
  * @param offset the offset of the next record to read
  * @param leaderEpoch the leader epoch of the last record that was read, or -1
  * @param metadata the client's offset metadata, never null

@@ -3,10 +3,11 @@ package io.taffrail.gateway.coordinator.group;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
-import io.taffrail.kernel.config.GroupConfigs.Bounds;
+import io.taffrail.kernel.config.GroupConfigs.Limits;
 
 /**
  * The heartbeat settings of a consumer group, which the coordinator determines (KIP-848).
+ *
  * @param sessionTimeoutMs how long a member may go without a heartbeat before it is removed
  * @param heartbeatIntervalMs the interval that members are instructed to use
  */
@@ -19,9 +20,9 @@ public record ConsumerTimes(int sessionTimeoutMs, int heartbeatIntervalMs) {
                 value(groupId, GroupConfigs.HEARTBEAT_INTERVAL, configs));
     }
 
-    private static int value(String groupId, Bounds bounds, EffectiveConfigs configs) {
-        ConfigKey key = GroupConfigs.key(bounds.key());
+    private static int value(String groupId, Limits limits, EffectiveConfigs configs) {
+        ConfigKey key = GroupConfigs.key(limits.key());
         int value = Integer.parseInt(configs.groupValue(groupId, key).value().strip());
-        return bounds.clamp(value, configs);
+        return limits.clamp(value, configs);
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group;
 
-import io.taffrail.gateway.link.OwnGroups.OwnGroup;
+import io.taffrail.gateway.link.LocalGroups.LocalGroup;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.List;
 
@@ -17,12 +17,13 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
 
     /**
      * A group in a list.
+     *
      * @param state Kafka's state name
      */
     record Listed(String groupId, String protocolType, String state, GroupType type) {}
 
     /** Returns the status of all groups of a coordinator partition. */
-    record SurveyGroups() implements DirectoryRequest<List<OwnGroup>> {
+    record SurveyGroups() implements DirectoryRequest<List<LocalGroup>> {
         @Override
         public String groupId() {
             return "";

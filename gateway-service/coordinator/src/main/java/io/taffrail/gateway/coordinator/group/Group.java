@@ -10,7 +10,7 @@ public final class Group {
 
     private final String id;
     private final OffsetTable offsets = new OffsetTable();
-    private @Nullable Membership membership;
+    private @Nullable GroupMembership membership;
 
     Group(String id) {
         this.id = id;
@@ -28,12 +28,12 @@ public final class Group {
      * Null for a group that only commits offsets (a simple consumer), or whose membership was
      * erased.
      */
-    public @Nullable Membership membership() {
+    public @Nullable GroupMembership membership() {
         return membership;
     }
 
     /** Replaces the membership, possibly with one of another protocol. */
-    public void membership(@Nullable Membership now) {
+    public void membership(@Nullable GroupMembership now) {
         membership = now;
     }
 
@@ -41,7 +41,7 @@ public final class Group {
         return membership != null && membership.hasMembers();
     }
 
-    boolean isNothing() {
+    boolean isUnused() {
         return membership == null && offsets.isEmpty();
     }
 }

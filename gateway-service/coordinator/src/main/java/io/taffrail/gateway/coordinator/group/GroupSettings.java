@@ -3,8 +3,8 @@ package io.taffrail.gateway.coordinator.group;
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.kernel.config.CoordinatorConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The group coordinator's settings, with Kafka's names and defaults.
+ *
  * @param minSessionTimeoutMs group.min.session.timeout.ms
  * @param maxSessionTimeoutMs group.max.session.timeout.ms
  * @param initialRebalanceDelayMs group.initial.rebalance.delay.ms
@@ -121,11 +122,11 @@ public record GroupSettings(
     }
 
     /** Returns a rejection if a classic member may not use that session timeout, or else null. */
-    public @Nullable Rejected objectionToSessionTimeout(int timeoutMs) {
+    public @Nullable Rejection validateSessionTimeout(int timeoutMs) {
         int minMs = minSessionTimeoutMs();
         int maxMs = maxSessionTimeoutMs();
         if (timeoutMs < minMs || timeoutMs > maxMs) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_SESSION_TIMEOUT,
                     "session.timeout.ms %d is not between group.min.session.timeout.ms %d and group.max.session.timeout.ms %d"
                             .formatted(timeoutMs, minMs, maxMs));

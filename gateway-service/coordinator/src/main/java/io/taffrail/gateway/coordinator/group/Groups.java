@@ -23,9 +23,9 @@ public final class Groups {
     }
 
     /** Removes the group if it has neither a membership nor offsets. */
-    public void dropIfNothing(String groupId) {
+    public void removeIfUnused(String groupId) {
         Group group = groups.get(groupId);
-        if (group != null && group.isNothing()) {
+        if (group != null && group.isUnused()) {
             groups.remove(groupId);
         }
     }

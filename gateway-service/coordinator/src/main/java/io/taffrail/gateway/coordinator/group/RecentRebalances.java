@@ -30,9 +30,9 @@ public final class RecentRebalances {
      * Replaces the cause of the rebalance in progress with the loss of a member, which is more
      * informative.
      */
-    public void lose(long nowMs, Cause cause, String client, long timeoutMs) {
-        Rebalance underWay = newestLast.pollLast();
-        add(underWay == null ? nowMs : underWay.atMs, cause, client, timeoutMs);
+    public void onMemberLost(long nowMs, Cause cause, String client, long timeoutMs) {
+        Rebalance inProgress = newestLast.pollLast();
+        add(inProgress == null ? nowMs : inProgress.atMs, cause, client, timeoutMs);
     }
 
     /** Null without a rebalance in the last 20 minutes. */
@@ -43,7 +43,7 @@ public final class RecentRebalances {
         }
         int timeouts = (int) newestLast.stream().filter(each -> each.cause.isTimeout()).count();
         Rebalance last = newestLast.getLast();
-        Rebalance telling =
+        Rebalance significant =
                 newestLast.stream()
                         .reduce(
                                 last,
@@ -55,9 +55,9 @@ public final class RecentRebalances {
                 timeouts,
                 newestLast.getFirst().atMs,
                 last.atMs,
-                telling.cause,
-                telling.client,
-                telling.timeoutMs);
+                significant.cause,
+                significant.client,
+                significant.timeoutMs);
     }
 
     /**

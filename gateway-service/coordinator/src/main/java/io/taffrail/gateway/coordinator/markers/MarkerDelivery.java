@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.markers;
 
-import io.taffrail.gateway.coordinator.ShardOutbox;
-import io.taffrail.gateway.coordinator.ShardPorts;
+import io.taffrail.gateway.coordinator.CoordinatorOutbox;
+import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.markers.NodeQueue.Part;
 import io.taffrail.gateway.coordinator.transaction.MarkersDue;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * notifies the transaction's coordinator partition. It retries as long as this gateway owns that
  * partition. A partition may get the same marker twice, and detects the duplicate.
  */
-public final class MarkerDelivery implements ShardOutbox {
+public final class MarkerDelivery implements CoordinatorOutbox {
 
     private static final Logger LOG = LoggerFactory.getLogger(MarkerDelivery.class);
     private static final long RETRY_MS = 20;
@@ -37,7 +37,7 @@ public final class MarkerDelivery implements ShardOutbox {
     /** Longer than a leader election. */
     private static final long OVERDUE_NS = 10_000_000_000L;
 
-    private final ShardPorts ports;
+    private final CoordinatorPorts ports;
     private final TransactionMarkers markers;
     private final Completion completion;
     private final Map<Integer, NodeQueue> queues = new HashMap<>();
@@ -47,7 +47,7 @@ public final class MarkerDelivery implements ShardOutbox {
      * markers again. It does not wait for the earlier ones, so those could end the next
      * transaction.
      */
-    private final Map<String, Delivery> latest = new HashMap<>();
+    private final Map<String, PendingMarkers> latest = new HashMap<>();
 
     /** Notifies a coordinator partition that every partition has its marker. */
     @FunctionalInterface
@@ -56,19 +56,24 @@ public final class MarkerDelivery implements ShardOutbox {
         /**
          * @return false if the notification must be retried
          */
-        CompletableFuture<Boolean> tell(int shard, MarkersDue done);
+        CompletableFuture<Boolean> notifyCompleted(int coordinatorPartition, MarkersDue done);
     }
 
-    public MarkerDelivery(ShardPorts ports, TransactionMarkers markers, Completion completion) {
+    public MarkerDelivery(
+            CoordinatorPorts ports, TransactionMarkers markers, Completion completion) {
         this.ports = ports;
         this.markers = markers;
         this.completion = completion;
     }
 
     @Override
-    public void send(int shard, int leaderEpoch, Object message) {
+    public void send(int coordinatorPartition, int leaderEpoch, Object message) {
         var delivery =
-                new Delivery(shard, leaderEpoch, (MarkersDue) message, ports.clock().nanoTime());
+                new PendingMarkers(
+                        coordinatorPartition,
+                        leaderEpoch,
+                        (MarkersDue) message,
+                        ports.clock().nanoTime());
         latest.put(delivery.due().transactionalId(), delivery);
         if (delivery.isDone()) {
             complete(delivery);
@@ -78,7 +83,7 @@ public final class MarkerDelivery implements ShardOutbox {
     }
 
     /** Queues the partitions for their current leaders or coordinators. */
-    private void route(Delivery delivery, List<TopicPartition> partitions) {
+    private void route(PendingMarkers delivery, List<TopicPartition> partitions) {
         if (!isWanted(delivery)) {
             forget(delivery);
             return;
@@ -112,16 +117,17 @@ public final class MarkerDelivery implements ShardOutbox {
     /**
      * If another gateway now owns the coordinator partition, it finds the transaction in the log.
      */
-    private boolean isWanted(Delivery delivery) {
+    private boolean isWanted(PendingMarkers delivery) {
         MetadataImage image = ports.image().get();
-        PartitionImage shard =
-                image.partition(CoordinatedTopics.TRANSACTION_STATE, delivery.shard());
-        return shard != null
-                && shard.coordinator() == ports.nodeId()
+        PartitionImage coordinatorPartition =
+                image.partition(
+                        CoordinatedTopics.TRANSACTION_STATE, delivery.coordinatorPartition());
+        return coordinatorPartition != null
+                && coordinatorPartition.coordinator() == ports.nodeId()
                 && latest.get(delivery.due().transactionalId()) == delivery;
     }
 
-    private void forget(Delivery delivery) {
+    private void forget(PendingMarkers delivery) {
         latest.remove(delivery.due().transactionalId(), delivery);
     }
 
@@ -131,11 +137,11 @@ public final class MarkerDelivery implements ShardOutbox {
                 : now.leader();
     }
 
-    private boolean isGone(Delivery delivery) {
+    private boolean isGone(PendingMarkers delivery) {
         return ports.clock().nanoTime() - delivery.sinceNs() > UNKNOWN_NS;
     }
 
-    private void routeLater(Delivery delivery, List<TopicPartition> partitions) {
+    private void routeLater(PendingMarkers delivery, List<TopicPartition> partitions) {
         if (!partitions.isEmpty()) {
             if (ports.clock().nanoTime() - delivery.sinceNs() > OVERDUE_NS && delivery.report()) {
                 LOG.warn(
@@ -165,25 +171,28 @@ public final class MarkerDelivery implements ShardOutbox {
                         parts.stream()
                                 .map(part -> part.delivery().markerFor(part.partitions()))
                                 .toList())
-                .thenAccept(answer ->
+                .thenAccept(response ->
                         ports.loop()
                                 .execute(() -> {
                                     queue.freeSlot(slot);
-                                    take(parts, answer);
+                                    onResponse(parts, response);
                                     sendNext(node, queue);
                                 }));
     }
 
-    private void take(List<Part> parts, Answer<List<Map<TopicPartition, ErrorCode>>> answer) {
+    private void onResponse(
+            List<Part> parts, CallResult<List<Map<TopicPartition, ErrorCode>>> response) {
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
-            Map<TopicPartition, ErrorCode> refused =
-                    answer instanceof Answer.Given<List<Map<TopicPartition, ErrorCode>>> given
+            Map<TopicPartition, ErrorCode> rejected =
+                    response
+                                    instanceof
+                                    CallResult.Success<List<Map<TopicPartition, ErrorCode>>> given
                             ? given.value().get(i)
                             : null;
             List<TopicPartition> again = new ArrayList<>();
             for (TopicPartition partition : part.partitions()) {
-                if (refused == null || !isSettled(partition, refused.get(partition), part)) {
+                if (rejected == null || !isSettled(partition, rejected.get(partition), part)) {
                     again.add(partition);
                 } else {
                     part.delivery().arrived(partition);
@@ -201,27 +210,27 @@ public final class MarkerDelivery implements ShardOutbox {
      * transaction's marker.
      */
     private static boolean isSettled(
-            TopicPartition partition, @Nullable ErrorCode refused, Part part) {
+            TopicPartition partition, @Nullable ErrorCode rejected, Part part) {
         boolean isOvertaken =
-                refused == ErrorCode.INVALID_PRODUCER_EPOCH
-                        || refused == ErrorCode.TRANSACTION_COORDINATOR_FENCED;
+                rejected == ErrorCode.INVALID_PRODUCER_EPOCH
+                        || rejected == ErrorCode.TRANSACTION_COORDINATOR_FENCED;
         if (isOvertaken) {
             LOG.info(
                     "{} already has a later marker than that of {}: {}",
                     partition,
                     part.delivery().due(),
-                    refused);
+                    rejected);
         }
-        return refused == null || isOvertaken;
+        return rejected == null || isOvertaken;
     }
 
-    private void complete(Delivery delivery) {
+    private void complete(PendingMarkers delivery) {
         completion
-                .tell(delivery.shard(), delivery.due())
-                .thenAccept(isTold ->
+                .notifyCompleted(delivery.coordinatorPartition(), delivery.due())
+                .thenAccept(isNotified ->
                         ports.loop()
                                 .execute(() -> {
-                                    if (!isTold && isWanted(delivery)) {
+                                    if (!isNotified && isWanted(delivery)) {
                                         ports.loop().schedule(RETRY_MS, () -> complete(delivery));
                                     } else {
                                         forget(delivery);

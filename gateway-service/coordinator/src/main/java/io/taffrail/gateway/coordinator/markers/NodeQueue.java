@@ -20,7 +20,7 @@ final class NodeQueue {
     private final BitSet busy = new BitSet(SLOTS);
 
     /** The partitions of one transaction that need a marker at this node. */
-    record Part(Delivery delivery, List<TopicPartition> partitions) {}
+    record Part(PendingMarkers delivery, List<TopicPartition> partitions) {}
 
     void add(Part part) {
         waiting.add(part);

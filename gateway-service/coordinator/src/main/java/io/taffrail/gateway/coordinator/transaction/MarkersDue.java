@@ -9,6 +9,7 @@ import java.util.Set;
 
 /**
  * A decided transaction whose partitions need markers.
+ *
  * @param producer the identity in the markers
  * @param isEpochBumped whether its epoch is higher than that of all records in the transaction
  */

@@ -2,8 +2,8 @@ package io.taffrail.gateway.coordinator.transaction;
 
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.AbortTarget;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +22,13 @@ sealed interface ProducerSuccession {
 
     record NeedsNewId() implements ProducerSuccession {}
 
-    record Refused(Rejected why) implements ProducerSuccession {}
+    record Rejected(Rejection why) implements ProducerSuccession {}
 
     static ProducerSuccession of(Begin begin, @Nullable Transaction known, long nowMs) {
         AbortTarget target = begin.onlyAborting();
         if (target != null && !isAbortable(known, target)) {
-            return new Refused(
-                    new Rejected(
+            return new Rejected(
+                    new Rejection(
                             ErrorCode.INVALID_TXN_STATE,
                             "The transaction of "
                                     + begin.transactionalId()
@@ -40,7 +40,7 @@ sealed interface ProducerSuccession {
         ProducerIdentity expected = begin.expected();
         if (expected != null && !known.isOf(expected)) {
             if (!isRepeated(known, expected)) {
-                return new Refused(fenced(begin, expected));
+                return new Rejected(fenced(begin, expected));
             }
             if (!Transaction.isUsable(known.producerEpoch())) {
                 // An abort by the coordinator has taken the epoch that is reserved for markers.
@@ -95,10 +95,10 @@ sealed interface ProducerSuccession {
     }
 
     /** Returns a rejection if the producer may not change the transaction, or else null. */
-    static @Nullable Rejected objection(
+    static @Nullable Rejection validate(
             TransactionRequest<?> request, ProducerIdentity producer, @Nullable Transaction known) {
         if (known == null || known.producerId() != producer.id()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_PRODUCER_ID_MAPPING,
                     "producer %d does not own transactional id %s: call initTransactions"
                             .formatted(producer.id(), request.transactionalId()));
@@ -108,8 +108,8 @@ sealed interface ProducerSuccession {
                 : fenced(request, producer);
     }
 
-    static Rejected fenced(TransactionRequest<?> request, ProducerIdentity producer) {
-        return new Rejected(
+    static Rejection fenced(TransactionRequest<?> request, ProducerIdentity producer) {
+        return new Rejection(
                 ErrorCode.PRODUCER_FENCED,
                 ("a newer producer has transactional id %s, or its transaction timed out: epoch %d of"
                                 + " producer %d is fenced")

@@ -9,15 +9,16 @@ import java.util.Set;
 
 /**
  * A transactional id with its latest transaction, and its state transitions.
+ *
  * @param producerId the id of the producer, and of the markers while the transaction ends
  * @param previousProducerId the same producer's previous id, or {@link #NONE}
  * @param nextProducerId the id that the producer gets at the end if its epochs are exhausted, or
- * {@link #NONE}
+ *     {@link #NONE}
  * @param lastEpoch the previous epoch if it belonged to the same producer, or {@link #NONE}; not in
- * the log
+ *     the log
  * @param startMs when the first partition was added, or {@link #NONE}
  * @param isEpochBumped whether the latest end bumped the epoch, so that its markers have a higher
- * epoch than all records of the transaction
+ *     epoch than all records of the transaction
  */
 public record Transaction(
         String transactionalId,
@@ -70,8 +71,9 @@ public record Transaction(
 
     /**
      * Bumps the epoch, which fences the previous one.
+     *
      * @param isSameProducer whether the holder of the previous epoch sent the request. Only it may
-     * retry the request: a replaced producer would get its successor's epoch
+     *     retry the request: a replaced producer would get its successor's epoch
      */
     Transaction taken(int newTimeoutMs, boolean isSameProducer, long nowMs) {
         return new Transaction(
@@ -149,6 +151,7 @@ public record Transaction(
 
     /**
      * The outcome is decided.
+     *
      * @param raisesEpoch whether the producer's earlier requests are rejected from now on
      * @param nextId the producer's next id if its epochs are exhausted, or {@link #NONE}
      */

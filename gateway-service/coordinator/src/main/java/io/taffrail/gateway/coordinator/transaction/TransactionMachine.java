@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.transaction;
 
 import io.taffrail.gateway.coordinator.Call;
+import io.taffrail.gateway.coordinator.CoordinatorStateMachine;
 import io.taffrail.gateway.coordinator.Growth;
 import io.taffrail.gateway.coordinator.Reply;
-import io.taffrail.gateway.coordinator.ShardMachine;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.transaction.EndingTransactions.Ending;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
@@ -12,18 +12,18 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Describe;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Done;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Identified;
-import io.taffrail.gateway.coordinator.transaction.TransactionRequest.InTurn;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.ListAll;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Marked;
+import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Sequenced;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verified;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
 import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Expiry;
 import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Overdue;
 import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Slow;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * have them.
  */
 public final class TransactionMachine
-        implements ShardMachine<TransactionRequest<?>, TransactionWritten> {
+        implements CoordinatorStateMachine<TransactionRequest<?>, TransactionWritten> {
 
     /** How long requests wait for the markers of the previous transaction. */
     static final long MARKERS_MS = 1_000;
@@ -54,11 +54,11 @@ public final class TransactionMachine
     @Override
     public void handle(Call<? extends TransactionRequest<?>> call, Turn<TransactionWritten> turn) {
         TransactionRequest<?> request = call.request();
-        if (request instanceof InTurn<?>) {
+        if (request instanceof Sequenced<?>) {
             Ending before = endings.find(request.transactionalId());
             if (before != null) {
                 if (!before.hold(call)) {
-                    refuse(call, concurrent(request.transactionalId()), turn);
+                    reject(call, concurrent(request.transactionalId()), turn);
                 }
                 return;
             }
@@ -71,7 +71,7 @@ public final class TransactionMachine
             case End end -> end(end, known, call, turn);
             case Marked marked -> complete(marked, known, call.replyTo(marked), turn);
             case Describe describe -> describe(describe, known, call.replyTo(describe), turn);
-            case ListAll all -> turn.grant(call.replyTo(all), List.copyOf(transactions.values()));
+            case ListAll all -> turn.succeed(call.replyTo(all), List.copyOf(transactions.values()));
         }
     }
 
@@ -84,15 +84,15 @@ public final class TransactionMachine
         };
     }
 
-    private static void refuse(
+    private static void reject(
             Call<? extends TransactionRequest<?>> call,
-            Rejected why,
+            Rejection why,
             Turn<TransactionWritten> turn) {
-        turn.refuse(call.replyTo(call.request()), why);
+        turn.reject(call.replyTo(call.request()), why);
     }
 
-    private static Rejected concurrent(String transactionalId) {
-        return new Rejected(
+    private static Rejection concurrent(String transactionalId) {
+        return new Rejection(
                 ErrorCode.CONCURRENT_TRANSACTIONS,
                 "the previous transaction of %s is still being completed in its partitions: retry"
                         .formatted(transactionalId));
@@ -106,7 +106,7 @@ public final class TransactionMachine
         Reply<Identified> reply = call.replyTo(begin);
         int longest = settings.get().timeoutMsMax();
         if (begin.timeoutMs() <= 0 || begin.timeoutMs() > longest) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.INVALID_TRANSACTION_TIMEOUT,
                     "transaction.timeout.ms of %s is %d: it must be from 1 to transaction.max.timeout.ms, %d"
@@ -114,13 +114,13 @@ public final class TransactionMachine
             return;
         }
         switch (ProducerSuccession.of(begin, known, turn.nowMs())) {
-            case ProducerSuccession.Refused(Rejected why) -> turn.refuse(reply, why);
-            case ProducerSuccession.NeedsNewId() -> turn.grant(reply, Identified.NEEDS_NEW_ID);
+            case ProducerSuccession.Rejected(Rejection why) -> turn.reject(reply, why);
+            case ProducerSuccession.NeedsNewId() -> turn.succeed(reply, Identified.NEEDS_NEW_ID);
             case ProducerSuccession.Unchanged(Transaction same) ->
-                    turn.answerIfCurrent(reply, Answer.of(new Identified(same.next())));
+                    turn.respondIfCurrent(reply, CallResult.of(new Identified(same.next())));
             case ProducerSuccession.Taken(Transaction next) -> {
                 turn.write(TransactionWritten.of(next));
-                turn.grant(reply, new Identified(next.next()));
+                turn.succeed(reply, new Identified(next.next()));
             }
             case ProducerSuccession.MustAbort(Transaction open) -> {
                 decide(open.ending(false, true, Transaction.NONE, turn.nowMs()), turn);
@@ -135,18 +135,18 @@ public final class TransactionMachine
             @Nullable Transaction known,
             Reply<Done> reply,
             Turn<TransactionWritten> turn) {
-        Rejected objection = ProducerSuccession.objection(add, add.producer(), known);
-        if (known == null || objection != null) {
-            turn.refuse(reply, Objects.requireNonNull(objection));
+        Rejection rejection = ProducerSuccession.validate(add, add.producer(), known);
+        if (known == null || rejection != null) {
+            turn.reject(reply, Objects.requireNonNull(rejection));
             return;
         }
         boolean isOpen = known.status() == TransactionStatus.ONGOING;
         if (!isOpen || !known.partitions().containsAll(add.partitions())) {
             TransactionWritten grown =
                     TransactionWritten.of(known.with(add.partitions(), turn.nowMs()));
-            Rejected tooLarge = turn.objection(grown);
+            Rejection tooLarge = turn.rejection(grown);
             if (tooLarge != null) {
-                turn.refuse(reply, tooLarge);
+                turn.reject(reply, tooLarge);
                 return;
             }
             turn.write(grown);
@@ -154,7 +154,7 @@ public final class TransactionMachine
                 turn.schedule(new Overdue(add.transactionalId()), known.timeoutMs());
             }
         }
-        turn.answerIfCurrent(reply, Answer.of(Done.DONE));
+        turn.respondIfCurrent(reply, CallResult.of(Done.DONE));
     }
 
     private static void verify(
@@ -162,9 +162,9 @@ public final class TransactionMachine
             @Nullable Transaction known,
             Reply<Verified> reply,
             Turn<TransactionWritten> turn) {
-        Rejected objection = ProducerSuccession.objection(verify, verify.producer(), known);
-        if (known == null || objection != null) {
-            turn.refuse(reply, Objects.requireNonNull(objection));
+        Rejection rejection = ProducerSuccession.validate(verify, verify.producer(), known);
+        if (known == null || rejection != null) {
+            turn.reject(reply, Objects.requireNonNull(rejection));
             return;
         }
         boolean isOpen = known.status() == TransactionStatus.ONGOING;
@@ -172,7 +172,7 @@ public final class TransactionMachine
                 verify.partitions().stream()
                         .filter(partition -> isOpen && known.partitions().contains(partition))
                         .toList();
-        turn.answerIfCurrent(reply, Answer.of(new Verified(added, known.startMs())));
+        turn.respondIfCurrent(reply, CallResult.of(new Verified(added, known.startMs())));
     }
 
     private void end(
@@ -181,45 +181,46 @@ public final class TransactionMachine
             Call<? extends TransactionRequest<?>> call,
             Turn<TransactionWritten> turn) {
         Reply<Identified> reply = call.replyTo(end);
-        switch (Outcome.of(end, known, turn.nowMs())) {
-            case Outcome.Refused(Rejected why) -> turn.refuse(reply, why);
-            case Outcome.NeedsNewId() -> turn.grant(reply, Identified.NEEDS_NEW_ID);
-            case Outcome.Decided(Transaction ending) -> {
+        switch (EndTxnDecision.of(end, known, turn.nowMs())) {
+            case EndTxnDecision.Rejected(Rejection why) -> turn.reject(reply, why);
+            case EndTxnDecision.NeedsNewId() -> turn.succeed(reply, Identified.NEEDS_NEW_ID);
+            case EndTxnDecision.Decided(Transaction ending) -> {
                 turn.cancel(new Overdue(end.transactionalId()));
                 decide(ending, turn);
-                answerEnd(end, ending, reply, turn);
+                respondToEnd(end, ending, reply, turn);
             }
-            case Outcome.DecidedBefore(Transaction same) -> answerEnd(end, same, reply, turn);
-            case Outcome.NothingToEnd(Transaction next) -> {
+            case EndTxnDecision.DecidedBefore(Transaction same) ->
+                    respondToEnd(end, same, reply, turn);
+            case EndTxnDecision.NothingToEnd(Transaction next) -> {
                 turn.write(TransactionWritten.of(next));
-                turn.grant(reply, new Identified(next.next()));
+                turn.succeed(reply, new Identified(next.next()));
             }
-            case Outcome.OfNext() -> {
+            case EndTxnDecision.OfNext() -> {
                 // The producer ends a transaction that has no partition, before the markers of the
                 // last one are written.
                 Ending before = endings.find(end.transactionalId());
                 if (before == null || !before.hold(call)) {
-                    turn.refuse(reply, concurrent(end.transactionalId()));
+                    turn.reject(reply, concurrent(end.transactionalId()));
                 }
             }
         }
     }
 
-    private void answerEnd(
+    private void respondToEnd(
             End end, Transaction decided, Reply<Identified> reply, Turn<TransactionWritten> turn) {
         Ending ending = end.awaitsMarkers() ? endings.find(end.transactionalId()) : null;
         if (ending == null || !ending.watch(reply)) {
-            turn.answerIfCurrent(reply, Answer.of(new Identified(decided.next())));
+            turn.respondIfCurrent(reply, CallResult.of(new Identified(decided.next())));
         }
     }
 
     /** Writes the outcome; the markers follow when it is replicated. */
     private void decide(Transaction ending, Turn<TransactionWritten> turn) {
         turn.write(TransactionWritten.of(ending));
-        tellPartitions(ending, turn);
+        sendMarkers(ending, turn);
     }
 
-    private void tellPartitions(Transaction ending, Turn<TransactionWritten> turn) {
+    private void sendMarkers(Transaction ending, Turn<TransactionWritten> turn) {
         MarkersDue due = MarkersDue.of(ending);
         endings.begin(due);
         turn.schedule(new Slow(ending.transactionalId()), MARKERS_MS);
@@ -237,11 +238,11 @@ public final class TransactionMachine
             turn.cancel(new Slow(marked.transactionalId()));
             // Consumers already see the outcome, so these responses need not wait for the next
             // write.
-            ending.takeWatching().forEach(each -> turn.grant(each, new Identified(known.next())));
+            ending.takeWatching().forEach(each -> turn.succeed(each, new Identified(known.next())));
             turn.write(TransactionWritten.of(known.ended(turn.nowMs())));
             ending.takeHeld().forEach(each -> handle(each, turn));
         }
-        turn.grant(reply, Done.DONE);
+        turn.succeed(reply, Done.DONE);
     }
 
     private static void describe(
@@ -250,12 +251,12 @@ public final class TransactionMachine
             Reply<Transaction> reply,
             Turn<TransactionWritten> turn) {
         if (known == null) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.TRANSACTIONAL_ID_NOT_FOUND,
                     "no producer has used transactional id " + describe.transactionalId());
         } else {
-            turn.answerIfCurrent(reply, Answer.of(known));
+            turn.respondIfCurrent(reply, CallResult.of(known));
         }
     }
 
@@ -265,7 +266,7 @@ public final class TransactionMachine
             case Overdue(String id) -> abort(id, turn);
             case Slow(String id) -> giveUpWaiting(id, turn);
             case Expiry expiry -> {
-                forgetUnused(turn);
+                expireUnused(turn);
                 turn.schedule(expiry, settings.get().idCheckIntervalMs());
             }
         }
@@ -283,12 +284,12 @@ public final class TransactionMachine
         Ending ending = endings.tooSlow(id);
         Transaction known = transactions.get(id);
         if (ending != null && known != null) {
-            ending.takeWatching().forEach(each -> turn.grant(each, new Identified(known.next())));
-            ending.takeHeld().forEach(call -> refuse(call, concurrent(id), turn));
+            ending.takeWatching().forEach(each -> turn.succeed(each, new Identified(known.next())));
+            ending.takeHeld().forEach(call -> reject(call, concurrent(id), turn));
         }
     }
 
-    private void forgetUnused(Turn<TransactionWritten> turn) {
+    private void expireUnused(Turn<TransactionWritten> turn) {
         long unusedSinceMs = turn.nowMs() - settings.get().idExpirationMs();
         List<String> unused =
                 transactions.values().stream()
@@ -313,7 +314,7 @@ public final class TransactionMachine
     public void onLoaded(Turn<TransactionWritten> turn) {
         for (Transaction each : List.copyOf(transactions.values())) {
             if (each.status().isEnding()) {
-                tellPartitions(each, turn);
+                sendMarkers(each, turn);
             } else if (each.status() == TransactionStatus.ONGOING) {
                 long leftMs = each.startMs() + each.timeoutMs() - turn.nowMs();
                 turn.schedule(

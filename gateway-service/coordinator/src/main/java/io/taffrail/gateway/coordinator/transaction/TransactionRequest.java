@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.transaction;
 
-import io.taffrail.gateway.coordinator.ShardRequest;
+import io.taffrail.gateway.coordinator.CoordinatorRequest;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.wire.AbortTarget;
@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A request to the transaction coordinator. */
-public sealed interface TransactionRequest<R> extends ShardRequest<R> {
+public sealed interface TransactionRequest<R> extends CoordinatorRequest<R> {
 
     /** Determines the coordinator partition; empty in a request to all partitions. */
     String transactionalId();
@@ -17,10 +17,11 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
      * A request that changes an id's transaction, and waits while the previous transaction is
      * ending.
      */
-    sealed interface InTurn<R> extends TransactionRequest<R> {}
+    sealed interface Sequenced<R> extends TransactionRequest<R> {}
 
     /**
      * Makes the sender the only producer of the id.
+     *
      * @param expected the sender's current identity, or null for a new producer
      * @param newProducerId an unused id, or null to be notified if one is needed
      * @param onlyAborting the transaction that an administrator wants to abort, or null
@@ -31,7 +32,7 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
             @Nullable ProducerIdentity expected,
             @Nullable Long newProducerId,
             @Nullable AbortTarget onlyAborting)
-            implements InTurn<Identified> {
+            implements Sequenced<Identified> {
 
         public Begin(
                 String transactionalId,
@@ -44,12 +45,12 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
 
     /** Adds partitions to the transaction. The first partition starts it. */
     record Add(String transactionalId, ProducerIdentity producer, List<TopicPartition> partitions)
-            implements InTurn<Done> {}
+            implements Sequenced<Done> {}
 
     /** Checks which of the partitions are in the open transaction. */
     record Verify(
             String transactionalId, ProducerIdentity producer, List<TopicPartition> partitions)
-            implements InTurn<Verified> {}
+            implements Sequenced<Verified> {}
 
     /**
      * @param startMs identifies the transaction within its producer epoch
@@ -58,6 +59,7 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
 
     /**
      * Commits or aborts the transaction.
+     *
      * @param raisesEpoch whether the producer continues with a new epoch (KIP-890)
      * @param awaitsMarkers whether the response waits until consumers can see the outcome
      * @param newProducerId an unused id, or null to be notified if one is needed
@@ -90,6 +92,7 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
 
     /**
      * The producer's new identity.
+     *
      * @param producer null if the request must be repeated with a new producer id
      */
     record Identified(@Nullable ProducerIdentity producer) {

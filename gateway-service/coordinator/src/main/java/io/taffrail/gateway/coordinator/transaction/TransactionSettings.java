@@ -5,6 +5,7 @@ import io.taffrail.kernel.config.TransactionConfigs;
 
 /**
  * The transaction coordinator's settings, with Kafka's names and defaults.
+ *
  * @param timeoutMsMax transaction.max.timeout.ms
  * @param idExpirationMs transactional.id.expiration.ms
  * @param idCheckIntervalMs transaction.remove.expired.transaction.cleanup.interval.ms

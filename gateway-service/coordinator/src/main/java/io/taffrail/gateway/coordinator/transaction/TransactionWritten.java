@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The new state of a transactional id.
+ *
  * @param value null if the id is deleted
  */
 public record TransactionWritten(String transactionalId, @Nullable Transaction value) {

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
@@ -17,15 +17,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AddPartitionsToTxnHandlerTest {
-    private static final TransactionShards UNUSED =
-            new TransactionShards() {
+    private static final TransactionRequestRouter UNUSED =
+            new TransactionRequestRouter() {
                 @Override
-                public <R> CompletableFuture<Answer<R>> ask(TransactionRequest<R> request) {
+                public <R> CompletableFuture<CallResult<R>> submit(TransactionRequest<R> request) {
                     throw new AssertionError("the coordinator received " + request);
                 }
 
                 @Override
-                public <R> CompletableFuture<List<Answer<R>>> askAll(
+                public <R> CompletableFuture<List<CallResult<R>>> submitToAll(
                         TransactionRequest<R> request) {
                     throw new AssertionError("the coordinator received " + request);
                 }

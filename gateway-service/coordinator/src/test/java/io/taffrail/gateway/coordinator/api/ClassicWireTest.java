@@ -3,13 +3,13 @@ package io.taffrail.gateway.coordinator.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.coordinator.CoordinatorRequest;
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.ShardRequest;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;
@@ -63,30 +63,31 @@ class ClassicWireTest {
      * All groups in one state machine. Requests come from the server's loops, and the test controls
      * the time.
      */
-    private static final class OneShard implements Shards {
+    private static final class OneShard implements GroupRequestRouter {
 
         private final Rehearsal<GroupRequest<?>, GroupEntry> stage =
                 new Rehearsal<>(() -> new GroupMachine(() -> GroupSettings.DEFAULT));
 
         @Override
-        public synchronized <R> CompletableFuture<Answer<R>> ask(GroupRequest<R> request) {
-            return stage.ask((ShardRequest<R>) request).future();
+        public synchronized <R> CompletableFuture<CallResult<R>> route(GroupRequest<R> request) {
+            return stage.ask((CoordinatorRequest<R>) request).future();
         }
 
         @Override
-        public <R> CompletableFuture<Answer<R>> askInOrder(
+        public <R> CompletableFuture<CallResult<R>> submitInOrder(
                 GroupRequest<R> request, long sentAfterNs) {
-            return ask(request);
+            return route(request);
         }
 
         @Override
-        public <R> CompletableFuture<Answer<R>> askShard(int shard, GroupRequest<R> request) {
+        public <R> CompletableFuture<CallResult<R>> submitToPartition(
+                int shard, GroupRequest<R> request) {
             throw new AssertionError("nobody asked");
         }
 
         @Override
-        public <R> CompletableFuture<List<Answer<R>>> askAll(GroupRequest<R> request) {
-            return ask(request).thenApply(List::of);
+        public <R> CompletableFuture<List<CallResult<R>>> submitToAll(GroupRequest<R> request) {
+            return route(request).thenApply(List::of);
         }
 
         synchronized void advance(long ms) {
@@ -133,10 +134,10 @@ class ClassicWireTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 6, 7, 9})
     void aRejectedJoinIsReportedInEachVersion(int version) throws Exception {
-        var refused =
+        var rejected =
                 send(request("").setSessionTimeoutMs(1), version, JoinGroupResponseData.class);
-        assertThat(refused.errorCode()).isEqualTo(Errors.INVALID_SESSION_TIMEOUT.code());
-        assertThat(refused.protocolName()).isEqualTo(version >= 7 ? null : "");
+        assertThat(rejected.errorCode()).isEqualTo(Errors.INVALID_SESSION_TIMEOUT.code());
+        assertThat(rejected.protocolName()).isEqualTo(version >= 7 ? null : "");
     }
 
     @ParameterizedTest
@@ -261,19 +262,19 @@ class ClassicWireTest {
     @ValueSource(ints = {3, 6})
     void authorizedOperationsMatchKafkaWithoutAnAuthorizer(int version) throws Exception {
         join(9);
-        var asked =
+        var requested =
                 new DescribeGroupsRequestData()
                         .setGroups(List.of("g"))
                         .setIncludeAuthorizedOperations(true);
-        assertThat(operations(asked, version))
+        assertThat(operations(requested, version))
                 .as("READ, DESCRIBE, DELETE, DESCRIBE_CONFIGS and ALTER_CONFIGS")
                 .isEqualTo(3400);
-        assertThat(operations(asked.setIncludeAuthorizedOperations(false), version))
+        assertThat(operations(requested.setIncludeAuthorizedOperations(false), version))
                 .isEqualTo(Integer.MIN_VALUE);
     }
 
-    private int operations(DescribeGroupsRequestData asked, int version) throws Exception {
-        return send(asked, version, DescribeGroupsResponseData.class)
+    private int operations(DescribeGroupsRequestData requested, int version) throws Exception {
+        return send(requested, version, DescribeGroupsResponseData.class)
                 .groups()
                 .getFirst()
                 .authorizedOperations();

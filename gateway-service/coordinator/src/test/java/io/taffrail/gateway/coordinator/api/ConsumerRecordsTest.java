@@ -19,7 +19,7 @@ import io.taffrail.gateway.coordinator.group.consumer.CurrentAssignment;
 import io.taffrail.gateway.coordinator.group.consumer.HeldPartitions;
 import io.taffrail.gateway.coordinator.group.consumer.MemberState;
 import io.taffrail.gateway.coordinator.group.consumer.MemberSubscription;
-import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -147,7 +147,7 @@ class ConsumerRecordsTest {
                         .setAssignedPartitions(
                                 List.of(
                                         new TopicPartitions()
-                                                .setTopicId(Ids.wire(A))
+                                                .setTopicId(WireIds.wire(A))
                                                 .setPartitions(List.of(1))));
 
         assertThat(AssignmentRecords.read(old).assigned())

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.group.GroupRequest;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.NoGroupsHandler;
@@ -53,25 +53,26 @@ class CoordinatorVersionsTest {
                                 .toList());
     }
 
-    private static final class NoShards implements Shards {
+    private static final class NoShards implements GroupRequestRouter {
         @Override
-        public <R> CompletableFuture<Answer<R>> ask(GroupRequest<R> request) {
+        public <R> CompletableFuture<CallResult<R>> route(GroupRequest<R> request) {
             throw new AssertionError("nobody asked");
         }
 
         @Override
-        public <R> CompletableFuture<Answer<R>> askInOrder(
+        public <R> CompletableFuture<CallResult<R>> submitInOrder(
                 GroupRequest<R> request, long sentAfterNs) {
             throw new AssertionError("nobody asked");
         }
 
         @Override
-        public <R> CompletableFuture<Answer<R>> askShard(int shard, GroupRequest<R> request) {
+        public <R> CompletableFuture<CallResult<R>> submitToPartition(
+                int shard, GroupRequest<R> request) {
             throw new AssertionError("nobody asked");
         }
 
         @Override
-        public <R> CompletableFuture<List<Answer<R>>> askAll(GroupRequest<R> request) {
+        public <R> CompletableFuture<List<CallResult<R>>> submitToAll(GroupRequest<R> request) {
             throw new AssertionError("nobody asked");
         }
     }

@@ -4,7 +4,7 @@ import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -49,12 +49,12 @@ public final class GroupLogProbe {
             }
 
             @Override
-            public <R> void answer(Reply<R> reply, Answer<R> answer) {
+            public <R> void respond(Reply<R> reply, CallResult<R> response) {
                 throw new AssertionError("nobody asked");
             }
 
             @Override
-            public <R> void answerIfCurrent(Reply<R> reply, Answer<R> answer) {
+            public <R> void respondIfCurrent(Reply<R> reply, CallResult<R> response) {
                 throw new AssertionError("nobody asked");
             }
 

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.DeleteGroup;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
@@ -16,10 +16,10 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.OwnGroups.OwnGroup;
+import io.taffrail.gateway.link.LocalGroups.LocalGroup;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -43,8 +43,8 @@ class GroupOffsetsTest {
 
     @Test
     void committedOffsetsAreFetched() {
-        assertThat(commit("g", ORDERS, 42, "note").value().refusals())
-                .containsExactly((Rejected) null);
+        assertThat(commit("g", ORDERS, 42, "note").value().rejections())
+                .containsExactly((Rejection) null);
 
         Found found = fetch("g", ORDERS).getFirst();
 
@@ -79,8 +79,8 @@ class GroupOffsetsTest {
 
         assertThat(shard.ask(new SurveyGroups()).value())
                 .containsExactly(
-                        new OwnGroup("g", 0, 0, Map.of(ORDERS, 1L, BILLS, 2L), Set.of()),
-                        new OwnGroup("other", 0, 0, Map.of(ORDERS, 3L), Set.of()));
+                        new LocalGroup("g", 0, 0, Map.of(ORDERS, 1L, BILLS, 2L), Set.of()),
+                        new LocalGroup("other", 0, 0, Map.of(ORDERS, 3L), Set.of()));
     }
 
     @Test
@@ -95,9 +95,9 @@ class GroupOffsetsTest {
 
     @Test
     void aCommitFromAMemberOfAnUnknownGroupIsRejected() {
-        assertThat(commitAs("nobody", 3).refusal()).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(commitAs("nobody", 3).rejection()).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         commit("g", ORDERS, 1, "");
-        assertThat(commitAs("nobody", 3).refusal()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(commitAs("nobody", 3).rejection()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(shard.log()).hasSize(1);
     }
 
@@ -106,7 +106,7 @@ class GroupOffsetsTest {
         var tooLong = new Offset(ORDERS, null, 1, -1, "é".repeat(2_049));
         var justFits = new Offset(BILLS, null, 2, -1, "é".repeat(2_048));
 
-        var results = shard.ask(commit("g", -1, "", tooLong, justFits)).value().refusals();
+        var results = shard.ask(commit("g", -1, "", tooLong, justFits)).value().rejections();
 
         assertThat(results.getFirst().reason()).isEqualTo(ErrorCode.OFFSET_METADATA_TOO_LARGE);
         assertThat(results.getFirst().message()).contains("orders-0", "4096");
@@ -119,13 +119,13 @@ class GroupOffsetsTest {
         commit("g", ORDERS, 1, "");
         commit("g", BILLS, 2, "");
 
-        assertThat(shard.ask(new Delete("g", List.of(ORDERS))).value().refusals())
-                .containsExactly((Rejected) null);
+        assertThat(shard.ask(new Delete("g", List.of(ORDERS))).value().rejections())
+                .containsExactly((Rejection) null);
         shard.reload();
 
         assertThat(fetch("g", ORDERS).getFirst().offset()).isNull();
         assertThat(fetch("g", BILLS).getFirst().offset()).isNotNull();
-        assertThat(shard.ask(new Delete("none", List.of(ORDERS))).refusal())
+        assertThat(shard.ask(new Delete("none", List.of(ORDERS))).rejection())
                 .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
@@ -139,7 +139,7 @@ class GroupOffsetsTest {
 
         assertThat(shard.ask(new ListGroups()).value()).isEmpty();
         assertThat(shard.lastWritten()).isEqualTo(new OffsetCommitted("g", ORDERS, null));
-        assertThat(shard.ask(new DeleteGroup("g")).refusal())
+        assertThat(shard.ask(new DeleteGroup("g")).rejection())
                 .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
@@ -194,12 +194,12 @@ class GroupOffsetsTest {
         return PartitionImage.created(partition, List.of(1), List.of(1));
     }
 
-    private Asked<Results> commit(
+    private Requested<Results> commit(
             String group, TopicPartition partition, long offset, String metadata) {
         return shard.ask(commit(group, -1, "", new Offset(partition, null, offset, 5, metadata)));
     }
 
-    private Asked<Results> commitAs(String member, int generation) {
+    private Requested<Results> commitAs(String member, int generation) {
         return shard.ask(commit("g", generation, member, new Offset(ORDERS, null, 9, -1, null)));
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupSettingsTest {
 
-    /** The controller goes by these when it creates the coordinators' topic. */
+    /** The controller uses these settings when it creates the offsets topic. */
     private static final Set<String> OF_THE_TOPIC =
             Set.of(
                     "offsets.topic.num.partitions",
@@ -24,7 +24,7 @@ class GroupSettingsTest {
                     "offsets.topic.segment.bytes");
 
     @Test
-    void everySettingOfCoordinatorsHasAnEffect() {
+    void everyCoordinatorSettingHasAnEffect() {
         var without = new TreeSet<String>();
         for (ConfigKey key : CoordinatorConfigs.all()) {
             if (settings(group("46000"), Map.of(key.name(), otherValue(key)))
@@ -48,7 +48,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void aGroupHasItsOwnTimesWithinTheBoundsOfTheCoordinator() {
+    void aGroupOverridesItsTimeoutsWithinTheCoordinatorsLimits() {
         GroupSettings settings = settings(group("46000"), Map.of());
         assertThat(settings.timesOf("billing")).isEqualTo(new ConsumerTimes(46_000, 10_000));
         assertThat(settings.timesOf("audit")).isEqualTo(new ConsumerTimes(45_000, 5_000));

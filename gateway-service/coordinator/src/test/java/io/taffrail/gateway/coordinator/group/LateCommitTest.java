@@ -3,10 +3,10 @@ package io.taffrail.gateway.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
+import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
-import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Announce;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Announced;
@@ -15,8 +15,8 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTrans
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commits that were on their way while their member's epoch rose (KIP-1251). */
+/** Commits that were in flight while their member's epoch increased (KIP-1251). */
 class LateCommitTest {
 
     private static final UUID A = new UUID(1, 1);
@@ -54,8 +54,8 @@ class LateCommitTest {
     }
 
     @Test
-    void aLateCommitCountsForWhatTheMemberStillHas() {
-        List<@Nullable Rejected> results = commit("m1", 2, 0, 1).value().refusals();
+    void aLateCommitIsAcceptedForPartitionsThatTheMemberStillOwns() {
+        List<@Nullable Rejection> results = commit("m1", 2, 0, 1).value().rejections();
 
         assertThat(results.get(0)).isNull();
         assertThat(results.get(1)).isNotNull();
@@ -63,37 +63,38 @@ class LateCommitTest {
     }
 
     @Test
-    void aLateCommitOfWhatWasGivenAwayIsRefused() {
-        assertThat(commit("m1", 2, 1).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
-        assertThat(commit("m1", 1, 0).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
-        assertThat(commit("m2", 2, 1).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+    void aLateCommitForAReassignedPartitionIsRejected() {
+        assertThat(commit("m1", 2, 1).rejection()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("m1", 1, 0).rejection()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("m2", 2, 1).rejection()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
     }
 
     @Test
-    void sinceWhenAPartitionIsHeldSurvivesATakeover() {
+    void aPartitionsAssignmentEpochSurvivesATakeover() {
         shard.reload();
 
-        assertThat(commit("m1", 2, 0).value().refusals()).containsExactly((Rejected) null);
-        assertThat(commit("m2", 2, 1).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("m1", 2, 0).value().rejections()).containsExactly((Rejection) null);
+        assertThat(commit("m2", 2, 1).rejection()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
     }
 
     @Test
     void aTransactionCommitsLateOnlyIfTheMemberStillHasEveryPartition() {
-        assertThat(commitInTransaction("m1", 2, 0).value().refusals()).containsOnlyNulls();
-        assertThat(commitInTransaction("m1", 2, 0, 1).refusal())
+        assertThat(commitInTransaction("m1", 2, 0).value().rejections()).containsOnlyNulls();
+        assertThat(commitInTransaction("m1", 2, 0, 1).rejection())
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
-        assertThat(commitInTransaction("m2", 2, 1).refusal())
+        assertThat(commitInTransaction("m2", 2, 1).rejection())
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
     }
 
-    private Asked<Results> commitInTransaction(String memberId, int epoch, int... partitions) {
+    private Requested<Results> commitInTransaction(String memberId, int epoch, int... partitions) {
         Announced announcement = shard.ask(new Announce("g", 9)).value();
         return shard.ask(
                 new CommitInTransaction(
                         commitOf(memberId, epoch, partitions), 9, (short) 0, -1, announcement));
     }
 
-    private HeartbeatAnswer heartbeat(String memberId, int epoch, @Nullable PartitionSet owned) {
+    private ConsumerHeartbeatResult heartbeat(
+            String memberId, int epoch, @Nullable PartitionSet owned) {
         return shard.ask(
                         new Heartbeat(
                                 "g",
@@ -112,7 +113,7 @@ class LateCommitTest {
                 .value();
     }
 
-    private Asked<Results> commit(String memberId, int epoch, int... partitions) {
+    private Requested<Results> commit(String memberId, int epoch, int... partitions) {
         return shard.ask(commitOf(memberId, epoch, partitions));
     }
 

@@ -3,24 +3,24 @@ package io.taffrail.gateway.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
+import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
-import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A group that nobody is in takes the protocol of whoever comes next. */
+/** An empty group adopts the protocol of the next member that joins. */
 class ProtocolChangeTest {
 
     private final Rehearsal<GroupRequest<?>, GroupEntry> shard =
@@ -29,7 +29,7 @@ class ProtocolChangeTest {
     @Test
     void anEmptyClassicGroupBecomesAConsumerGroup() {
         String memberId = joinClassic().value().memberId();
-        assertThat(heartbeat("m", 0).refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(heartbeat("m", 0).rejection()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         shard.ask(new Leave("g", List.of(new LeavingMember(memberId, null, "done")))).value();
 
         heartbeat("m", 0).value();
@@ -42,7 +42,7 @@ class ProtocolChangeTest {
     @Test
     void anEmptyConsumerGroupBecomesAClassicGroup() {
         heartbeat("m", 0).value();
-        assertThat(joinClassic().refusal()).isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+        assertThat(joinClassic().rejection()).isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         heartbeat("m", Heartbeat.LEAVE).value();
 
         joinClassic().value();
@@ -56,8 +56,8 @@ class ProtocolChangeTest {
         return shard.ask(new ListGroups()).value().stream().map(Listed::type).toList();
     }
 
-    private Asked<JoinAnswer> joinClassic() {
-        Asked<JoinAnswer> asked =
+    private Requested<JoinResult> joinClassic() {
+        Requested<JoinResult> requested =
                 shard.ask(
                         new Join(
                                 "g",
@@ -72,10 +72,10 @@ class ProtocolChangeTest {
                                 false,
                                 true));
         shard.advance(3_000);
-        return asked;
+        return requested;
     }
 
-    private Asked<HeartbeatAnswer> heartbeat(String memberId, int epoch) {
+    private Requested<ConsumerHeartbeatResult> heartbeat(String memberId, int epoch) {
         boolean isJoin = epoch == Heartbeat.JOIN;
         return shard.ask(
                 new Heartbeat(

@@ -11,7 +11,7 @@ class RecentRebalancesTest {
     private final RecentRebalances recent = new RecentRebalances();
 
     @Test
-    void theLastTimeoutTellsMoreThanWhatCameAfterIt() {
+    void theLastTimeoutIsReportedInPreferenceToLaterCauses() {
         recent.add(1_000, Cause.JOINED, "a", 0);
         recent.add(2_000, Cause.POLL_TIMEOUT, "b", 300_000);
         recent.add(3_000, Cause.JOINED, "b", 0);
@@ -22,7 +22,7 @@ class RecentRebalancesTest {
     }
 
     @Test
-    void aMemberThatLeftTellsMoreThanItsReturn() {
+    void aLeaveIsReportedInPreferenceToALaterJoin() {
         recent.add(1_000, Cause.LEFT, "a", 0);
         recent.add(2_000, Cause.LEFT, "b", 0);
         recent.add(3_000, Cause.JOINED, "c", 0);
@@ -33,9 +33,9 @@ class RecentRebalancesTest {
     }
 
     @Test
-    void aMemberThatIsLostOnTheWayIsTheCauseOfThatRebalance() {
+    void aMemberLostDuringARebalanceBecomesItsCause() {
         recent.add(1_000, Cause.JOINED, "a", 0);
-        recent.lose(61_000, Cause.REBALANCE_TIMEOUT, "b", 60_000);
+        recent.onMemberLost(61_000, Cause.REBALANCE_TIMEOUT, "b", 60_000);
         assertThat(recent.of("billing", 62_000))
                 .isEqualTo(
                         new GroupRebalances(
@@ -50,7 +50,7 @@ class RecentRebalancesTest {
     }
 
     @Test
-    void whatIsOlderThanTwentyMinutesIsForgottenAndFiftyAreKept() {
+    void atMostFiftyRebalancesAreKeptForTwentyMinutes() {
         recent.add(1_000, Cause.LEFT, "a", 0);
         assertThat(recent.of("billing", 1_000 + RecentRebalances.WINDOW_MS)).isNotNull();
         assertThat(recent.of("billing", 1_001 + RecentRebalances.WINDOW_MS)).isNull();

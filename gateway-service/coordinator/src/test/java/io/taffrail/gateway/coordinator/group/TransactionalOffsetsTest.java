@@ -40,7 +40,7 @@ class TransactionalOffsetsTest {
     }
 
     @Test
-    void anOffsetCountsWhenItsTransactionCommits() {
+    void anOffsetTakesEffectWhenItsTransactionCommits() {
         commitPlainly(5);
         commit(ONE, 0, 42);
         assertThat(found().isOpen()).isTrue();
@@ -53,7 +53,7 @@ class TransactionalOffsetsTest {
     }
 
     @Test
-    void anOffsetOfAnAbortedTransactionIsForgotten() {
+    void anOffsetOfAnAbortedTransactionIsDiscarded() {
         commitPlainly(5);
         commit(ONE, 0, 42);
 
@@ -64,7 +64,7 @@ class TransactionalOffsetsTest {
     }
 
     @Test
-    void theLastCommitCountsWhicheverTransactionEndsFirst() {
+    void theLastCommitWinsWhicheverTransactionEndsFirst() {
         commit(ONE, 0, 1);
         commit(OTHER, 0, 2);
         end(OTHER, 1, true);
@@ -80,7 +80,7 @@ class TransactionalOffsetsTest {
     }
 
     @Test
-    void aCommitWithoutATransactionCountsMoreThanOneThatWasOpenBefore() {
+    void aPlainCommitOverridesAnEarlierOpenTransactionalCommit() {
         commit(ONE, 0, 42);
 
         commitPlainly(50);
@@ -120,7 +120,7 @@ class TransactionalOffsetsTest {
         shard.reload();
         announce(OTHER);
 
-        assertThat(shard.ask(inTransaction(ONE, 0, 42, announcement)).refusal())
+        assertThat(shard.ask(inTransaction(ONE, 0, 42, announcement)).rejection())
                 .isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
         assertThat(found().isOpen()).isFalse();
     }
@@ -135,7 +135,7 @@ class TransactionalOffsetsTest {
     }
 
     @Test
-    void theNextCoordinatorKnowsWhatIsOpen() {
+    void theNextCoordinatorLoadsPendingOffsets() {
         commit(ONE, 0, 42);
 
         shard.reload();
@@ -148,7 +148,7 @@ class TransactionalOffsetsTest {
     }
 
     @Test
-    void aLateWordOfTheLastTransactionDoesNotEndTheNext() {
+    void aDuplicateEndOfThePreviousTransactionDoesNotEndTheNext() {
         commit(ONE, 0, 1);
         end(ONE, 1, true);
         commit(ONE, 1, 2);
@@ -159,26 +159,29 @@ class TransactionalOffsetsTest {
         assertThat(offset()).isEqualTo(1);
     }
 
-    /** Its coordinator said yes, and then the transaction ended: nothing would end it again. */
+    /**
+     * The transaction ended after its coordinator verified it, so nothing would complete the
+     * offset.
+     */
     @Test
-    void anOffsetThatComesAfterTheEndOfItsTransactionIsRefused() {
+    void anOffsetThatArrivesAfterTheEndOfItsTransactionIsRejected() {
         Announced announcement = announce(ONE);
         end(ONE, 1, false);
 
-        assertThat(shard.ask(inTransaction(ONE, 0, 42, announcement)).refusal())
+        assertThat(shard.ask(inTransaction(ONE, 0, 42, announcement)).rejection())
                 .isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
 
         assertThat(found().isOpen()).isFalse();
     }
 
     private void commitPlainly(long offset) {
-        assertThat(shard.ask(commitOf(offset)).value().refusals()).containsOnlyNulls();
+        assertThat(shard.ask(commitOf(offset)).value().rejections()).containsOnlyNulls();
     }
 
     private void commit(long producerId, int epoch, long offset) {
         Announced announcement = announce(producerId);
         var commit = inTransaction(producerId, epoch, offset, announcement);
-        assertThat(shard.ask(commit).value().refusals()).containsOnlyNulls();
+        assertThat(shard.ask(commit).value().rejections()).containsOnlyNulls();
     }
 
     private Announced announce(long producerId) {

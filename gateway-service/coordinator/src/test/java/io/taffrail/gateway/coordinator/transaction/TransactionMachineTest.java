@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Describe;
@@ -43,15 +43,15 @@ class TransactionMachineTest {
 
         assertThat(first).isEqualTo(new ProducerIdentity(70, (short) 0));
         assertThat(second).isEqualTo(new ProducerIdentity(70, (short) 1));
-        assertThat(ask(new Begin(ID, TIMEOUT_MS, first, null)).refusal())
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, first, null)).rejection())
                 .as("its recovery does not get the successor's epoch")
                 .isEqualTo(ErrorCode.PRODUCER_FENCED);
-        assertThat(add(first, ORDERS).refusal()).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(add(first, ORDERS).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
         assertThat(add(second, ORDERS).value()).isEqualTo(Done.DONE);
     }
 
     @Test
-    void aProducerThatLosesTheAnswerGetsTheSameAgain() {
+    void aProducerThatLosesTheResponseGetsTheSameIdentityAgain() {
         ProducerIdentity first = begin();
 
         ProducerIdentity next = begin(first);
@@ -59,12 +59,12 @@ class TransactionMachineTest {
         assertThat(next.epoch()).isEqualTo((short) 1);
         assertThat(begin(first)).isEqualTo(next);
         assertThat(begin(next).epoch()).isEqualTo((short) 2);
-        assertThat(ask(new Begin(ID, TIMEOUT_MS, first, null)).refusal())
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, first, null)).rejection())
                 .isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
-    void aCommitIsToldToEveryPartitionAndThenItIsComplete() {
+    void aCommitCompletesAfterEveryPartitionHasItsMarker() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
         add(producer, BILLS);
@@ -83,12 +83,12 @@ class TransactionMachineTest {
     }
 
     @Test
-    void whatComesForTheNextTransactionWaitsForTheMarkersOfTheLast() {
+    void requestsOfTheNextTransactionWaitForThePreviousMarkers() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
         ProducerIdentity next = end(producer, true).value().producer();
 
-        Asked<Done> added = add(next, BILLS);
+        Requested<Done> added = add(next, BILLS);
         assertThat(added.isOpen()).isTrue();
         marked(due());
 
@@ -97,28 +97,28 @@ class TransactionMachineTest {
     }
 
     @Test
-    void whereMarkersTakeLongNothingWaitsForThem() {
+    void requestsStopWaitingForSlowMarkersAfterATimeout() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
-        Asked<Identified> ended = ask(new End(ID, producer, true, true, true, null));
+        Requested<Identified> ended = ask(new End(ID, producer, true, true, true, null));
         ProducerIdentity next = new ProducerIdentity(70, (short) 1);
-        Asked<Done> added = add(next, BILLS);
+        Requested<Done> added = add(next, BILLS);
 
         shard.advance(TransactionMachine.MARKERS_MS);
 
         assertThat(ended.value().producer()).isEqualTo(next);
-        assertThat(added.refusal()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
-        assertThat(add(next, BILLS).refusal()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
+        assertThat(added.rejection()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
+        assertThat(add(next, BILLS).rejection()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
         marked(due());
         assertThat(add(next, BILLS).value()).isEqualTo(Done.DONE);
     }
 
     @Test
-    void whoWantsToReadWhatItCommittedIsAnsweredAfterTheMarkers() {
+    void aReadYourWritesCommitCompletesAfterTheMarkers() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
 
-        Asked<Identified> ended = ask(new End(ID, producer, true, true, true, null));
+        Requested<Identified> ended = ask(new End(ID, producer, true, true, true, null));
 
         assertThat(ended.isOpen()).isTrue();
         marked(due());
@@ -133,14 +133,14 @@ class TransactionMachineTest {
         MarkersDue due = due();
 
         assertThat(end(producer, true).value().producer()).isEqualTo(next);
-        assertThat(end(producer, false).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
+        assertThat(end(producer, false).rejection()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         marked(due);
         assertThat(end(producer, true).value().producer()).isEqualTo(next);
         assertThat(shard.takeSent()).isEmpty();
     }
 
     @Test
-    void afterTheLogWasLoadedAgainOnlyTheMarkersOfNowEndATransaction() {
+    void afterAReloadOnlyNewMarkersCompleteATransaction() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
         end(producer, true);
@@ -156,7 +156,7 @@ class TransactionMachineTest {
     }
 
     @Test
-    void aTransactionIsAbortedAtItsTimeoutAndItsProducerCanGoOn() {
+    void aTransactionIsAbortedAtItsTimeoutAndItsProducerCanContinue() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
 
@@ -168,41 +168,41 @@ class TransactionMachineTest {
         assertThat(due.isCommitted()).isFalse();
         assertThat(due.isEpochBumped()).isTrue();
         marked(due);
-        assertThat(end(producer, true).refusal()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
+        assertThat(end(producer, true).rejection()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
         ProducerIdentity next = end(producer, false).value().producer();
         assertThat(add(next, BILLS).value()).isEqualTo(Done.DONE);
     }
 
     @Test
-    void aNewProducerAbortsWhatTheOneBeforeLeftOpen() {
+    void aNewProducerAbortsItsPredecessorsOpenTransaction() {
         ProducerIdentity first = begin();
         add(first, ORDERS);
 
-        Asked<Identified> taken = ask(new Begin(ID, TIMEOUT_MS, null, null));
+        Requested<Identified> taken = ask(new Begin(ID, TIMEOUT_MS, null, null));
 
         assertThat(taken.isOpen()).isTrue();
         MarkersDue due = due();
         assertThat(due.isCommitted()).isFalse();
-        assertThat(end(first, true).refusal()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
+        assertThat(end(first, true).rejection()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
         marked(due);
         assertThat(taken.value().producer()).isEqualTo(new ProducerIdentity(70, (short) 2));
-        assertThat(end(first, true).refusal()).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(end(first, true).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
-    void aProducerMayAbortWhereNothingIsOpen() {
+    void aProducerMayAbortWithoutAnOpenTransaction() {
         ProducerIdentity producer = begin();
 
         ProducerIdentity next = end(producer, false).value().producer();
 
         assertThat(next.epoch()).isEqualTo((short) 1);
         assertThat(end(producer, false).value().producer()).isEqualTo(next);
-        assertThat(end(next, true).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
+        assertThat(end(next, true).rejection()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         assertThat(shard.takeSent()).isEmpty();
     }
 
     @Test
-    void aProducerOfTheFirstVersionKeepsItsEpoch() {
+    void aVersion1ProducerKeepsItsEpoch() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
 
@@ -211,11 +211,11 @@ class TransactionMachineTest {
         MarkersDue due = due();
         assertThat(due.isEpochBumped()).isFalse();
         assertThat(endAsBefore(producer, true).value().producer()).isEqualTo(producer);
-        assertThat(endAsBefore(producer, false).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
+        assertThat(endAsBefore(producer, false).rejection()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         marked(due);
         assertThat(add(producer, BILLS).value()).isEqualTo(Done.DONE);
         shard.advance(TIMEOUT_MS);
-        assertThat(endAsBefore(producer, true).refusal()).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(endAsBefore(producer, true).rejection()).isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
@@ -232,7 +232,7 @@ class TransactionMachineTest {
     }
 
     @Test
-    void theNextCoordinatorGoesOnWhereTheLastOneStopped() {
+    void theNextCoordinatorResumesWhereThePreviousOneStopped() {
         ProducerIdentity producer = begin();
         add(producer, ORDERS);
         shard.advance(TIMEOUT_MS / 2);
@@ -250,7 +250,7 @@ class TransactionMachineTest {
     }
 
     @Test
-    void epochsThatAreUsedUpGiveANewProducerId() {
+    void exhaustedEpochsYieldANewProducerId() {
         ProducerIdentity producer = beginLastEpoch();
         add(producer, ORDERS);
         assertThat(end(producer, true).value().producer()).isNull();
@@ -271,9 +271,9 @@ class TransactionMachineTest {
         ProducerIdentity producer = beginLastEpoch();
         add(producer, ORDERS);
         shard.advance(TIMEOUT_MS);
-        assertThat(end(producer, true).refusal()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
+        assertThat(end(producer, true).rejection()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
 
-        Asked<Identified> aborted = ask(new End(ID, producer, false, true, false, 99L));
+        Requested<Identified> aborted = ask(new End(ID, producer, false, true, false, 99L));
         assertThat(aborted.isOpen()).isTrue();
         marked(due());
 
@@ -290,10 +290,10 @@ class TransactionMachineTest {
         ProducerIdentity successor = begin();
 
         assertThat(successor).isEqualTo(new ProducerIdentity(71, (short) 0));
-        assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).refusal())
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).rejection())
                 .isEqualTo(ErrorCode.PRODUCER_FENCED);
         shard.reload();
-        assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).refusal())
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).rejection())
                 .isEqualTo(ErrorCode.PRODUCER_FENCED);
         assertThat(add(successor, BILLS).value()).isEqualTo(Done.DONE);
     }
@@ -306,7 +306,7 @@ class TransactionMachineTest {
             add(producer, BILLS);
             shard.advance(TIMEOUT_MS);
             marked(due());
-            assertThat(add(new ProducerIdentity(70, Short.MAX_VALUE), BILLS).refusal())
+            assertThat(add(new ProducerIdentity(70, Short.MAX_VALUE), BILLS).rejection())
                     .isEqualTo(ErrorCode.PRODUCER_FENCED);
         }
 
@@ -335,7 +335,7 @@ class TransactionMachineTest {
                                         0,
                                         false)));
 
-        Asked<Identified> successor = ask(new Begin(ID, TIMEOUT_MS, null, 80L));
+        Requested<Identified> successor = ask(new Begin(ID, TIMEOUT_MS, null, 80L));
         MarkersDue due = due();
         marked(due);
 
@@ -360,15 +360,16 @@ class TransactionMachineTest {
     }
 
     @Test
-    void anIdIsForgottenWhenItWasNotUsedForLong() {
+    void anUnusedTransactionalIdExpires() {
         ProducerIdentity producer = begin();
         shard.advance(TransactionSettings.DEFAULT.idExpirationMs() - 1);
         assertThat(status()).isEqualTo(TransactionStatus.EMPTY);
 
         shard.advance(TransactionSettings.DEFAULT.idCheckIntervalMs());
 
-        assertThat(ask(new Describe(ID)).refusal()).isEqualTo(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND);
-        assertThat(add(producer, ORDERS).refusal())
+        assertThat(ask(new Describe(ID)).rejection())
+                .isEqualTo(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND);
+        assertThat(add(producer, ORDERS).rejection())
                 .isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
     }
 
@@ -385,13 +386,13 @@ class TransactionMachineTest {
                         new AbortTarget(first.id(), first.epoch(), describe().startMs()));
         ProducerIdentity second = end(first, true).value().producer();
         marked(due());
-        assertThat(ask(shown).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
+        assertThat(ask(shown).rejection()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
 
         add(second, ORDERS);
-        assertThat(ask(shown).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
+        assertThat(ask(shown).rejection()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         assertThat(status()).isEqualTo(TransactionStatus.ONGOING);
 
-        Asked<Identified> abort =
+        Requested<Identified> abort =
                 ask(
                         new Begin(
                                 ID,
@@ -406,16 +407,16 @@ class TransactionMachineTest {
     }
 
     @Test
-    void aTimeoutBeyondTheBoundIsRefused() {
+    void aTimeoutAboveTheLimitIsRejected() {
         int tooLong = TransactionSettings.DEFAULT.timeoutMsMax() + 1;
 
-        assertThat(ask(new Begin(ID, tooLong, null, 70L)).refusal())
+        assertThat(ask(new Begin(ID, tooLong, null, 70L)).rejection())
                 .isEqualTo(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
-        assertThat(ask(new Begin(ID, 0, null, 70L)).refusal())
+        assertThat(ask(new Begin(ID, 0, null, 70L)).rejection())
                 .isEqualTo(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
     }
 
-    private <R> Asked<R> ask(TransactionRequest<R> request) {
+    private <R> Requested<R> ask(TransactionRequest<R> request) {
         return shard.ask(request);
     }
 
@@ -438,7 +439,7 @@ class TransactionMachineTest {
                 : ask(new Begin(ID, TIMEOUT_MS, expected, nextProducerId++)).value().producer();
     }
 
-    private Asked<Done> add(ProducerIdentity producer, TopicPartition partition) {
+    private Requested<Done> add(ProducerIdentity producer, TopicPartition partition) {
         return ask(new Add(ID, producer, List.of(partition)));
     }
 
@@ -446,11 +447,11 @@ class TransactionMachineTest {
         return ask(new Verify(ID, producer, List.of(ORDERS, BILLS))).value().partitions();
     }
 
-    private Asked<Identified> end(ProducerIdentity producer, boolean isCommitted) {
+    private Requested<Identified> end(ProducerIdentity producer, boolean isCommitted) {
         return ask(new End(ID, producer, isCommitted, true, false, null));
     }
 
-    private Asked<Identified> endAsBefore(ProducerIdentity producer, boolean isCommitted) {
+    private Requested<Identified> endAsBefore(ProducerIdentity producer, boolean isCommitted) {
         return ask(new End(ID, producer, isCommitted, false, false, null));
     }
 

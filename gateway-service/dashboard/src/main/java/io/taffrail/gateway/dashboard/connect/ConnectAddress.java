@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The address of a Kafka Connect cluster.
+ *
  * @param url without credentials or a trailing slash
  * @param authorization null if the workers require no authentication
  */
@@ -21,11 +22,11 @@ public record ConnectAddress(String url, @Nullable String authorization) {
         try {
             given = URI.create(text.strip());
         } catch (IllegalArgumentException e) {
-            throw refusal();
+            throw invalid();
         }
         String scheme = String.valueOf(given.getScheme());
         if (given.getHost() == null || !scheme.equals("http") && !scheme.equals("https")) {
-            throw refusal();
+            throw invalid();
         }
         String port = given.getPort() < 0 ? "" : ":" + given.getPort();
         String path = given.getRawPath() == null ? "" : given.getRawPath().replaceFirst("/+$", "");
@@ -40,7 +41,7 @@ public record ConnectAddress(String url, @Nullable String authorization) {
     }
 
     /** Omits the value, which may contain a password. */
-    private static IllegalArgumentException refusal() {
+    private static IllegalArgumentException invalid() {
         return new IllegalArgumentException(
                 "taffrail.gateway.connect-url is invalid: use http://HOST:PORT, with commas between multiple"
                         + " addresses");

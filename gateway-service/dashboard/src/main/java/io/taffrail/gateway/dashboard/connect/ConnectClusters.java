@@ -33,7 +33,7 @@ public final class ConnectClusters implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final int TIMEOUT_S = 15;
-    private static final long ANSWER_BYTES_MAX = 16L << 20;
+    private static final long RESPONSE_BYTES_MAX = 16L << 20;
     private static final int CONNECTORS_MAX = 1_000;
 
     private final List<ConnectAddress> addresses;
@@ -81,9 +81,9 @@ public final class ConnectClusters implements AutoCloseable {
 
     /** Queries all clusters concurrently. */
     public List<ConnectCluster> all() {
-        List<CompletableFuture<ConnectCluster>> asked =
+        List<CompletableFuture<ConnectCluster>> pending =
                 IntStream.range(0, addresses.size()).mapToObj(this::cluster).toList();
-        return asked.stream().map(CompletableFuture::join).toList();
+        return pending.stream().map(CompletableFuture::join).toList();
     }
 
     private CompletableFuture<ConnectCluster> cluster(int id) {
@@ -139,8 +139,8 @@ public final class ConnectClusters implements AutoCloseable {
             });
             send(address, change.method, "/connectors/" + name + change.path).join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof ProblemException refused
-                    ? refused
+            throw e.getCause() instanceof ProblemException rejected
+                    ? rejected
                     : new ProblemException(unavailable(reason(address, e)));
         }
     }
@@ -160,7 +160,7 @@ public final class ConnectClusters implements AutoCloseable {
         CompletableFuture<HttpResponse<String>> sent =
                 client.sendAsync(
                         request.build(),
-                        BodyHandlers.limiting(BodyHandlers.ofString(), ANSWER_BYTES_MAX));
+                        BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX));
         return sent.copy()
                 .orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
                 .whenComplete((_, failure) -> {
@@ -168,10 +168,10 @@ public final class ConnectClusters implements AutoCloseable {
                         sent.cancel(true);
                     }
                 })
-                .thenApply(response -> answer(address, response));
+                .thenApply(response -> parseResponse(address, response));
     }
 
-    private static JsonNode answer(ConnectAddress address, HttpResponse<String> response) {
+    private static JsonNode parseResponse(ConnectAddress address, HttpResponse<String> response) {
         JsonNode body;
         try {
             body =
@@ -215,8 +215,8 @@ public final class ConnectClusters implements AutoCloseable {
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-        return cause instanceof ProblemException refused
-                ? refused.problem().detail()
+        return cause instanceof ProblemException rejected
+                ? rejected.problem().detail()
                 : "no Kafka Connect worker is responding at "
                         + address
                         + ": check that it is running and that this gateway can reach it";

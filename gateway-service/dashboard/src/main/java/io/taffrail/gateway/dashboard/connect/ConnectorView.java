@@ -11,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A connector, without its settings, which may contain passwords.
+ *
  * @param type source or sink
  * @param plugin the connector class
  * @param state as Kafka names it, such as RUNNING
@@ -27,7 +28,7 @@ public record ConnectorView(
         List<TaskView> tasks) {
 
     private static final String UNASSIGNED = "UNASSIGNED";
-    private static final int TRACE_LETTERS_MAX = 16_000;
+    private static final int TRACE_CHARS_MAX = 16_000;
 
     /** A task of a connector. */
     public record TaskView(int id, String state, @Nullable String worker, @Nullable String trace) {}
@@ -68,6 +69,6 @@ public record ConnectorView(
         if (trace.isEmpty()) {
             return null;
         }
-        return trace.length() > TRACE_LETTERS_MAX ? trace.substring(0, TRACE_LETTERS_MAX) : trace;
+        return trace.length() > TRACE_CHARS_MAX ? trace.substring(0, TRACE_CHARS_MAX) : trace;
     }
 }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard.live;
 
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 
 /** The updates of one view, shared by all of its viewers. Thread-safe and non-blocking. */
 interface LiveFeed {
@@ -15,7 +15,7 @@ interface LiveFeed {
         void update(String type, byte[] json);
 
         /** The final call, if the view is unavailable or no longer exists. */
-        void end(Rejected why);
+        void end(Rejection why);
     }
 
     void join(Viewer viewer);

@@ -3,10 +3,10 @@ package io.taffrail.gateway.dashboard.live;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.dashboard.Channel;
 import io.taffrail.gateway.dashboard.Dashboard;
-import io.taffrail.gateway.dashboard.ViewRights;
+import io.taffrail.gateway.dashboard.ViewPermissions;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -36,12 +36,13 @@ public final class LiveFeeds {
 
     /**
      * A view as one caller sees it.
+     *
      * @param viewer null if all authorized callers see the same content
      */
     record View(Channel channel, @Nullable Caller viewer) {
 
         static View of(Channel channel, CallerAccess caller) {
-            boolean isSame = !ViewRights.isPersonal(channel) || caller.now().isUnlimited();
+            boolean isSame = !ViewPermissions.isPersonal(channel) || caller.now().isUnlimited();
             return new View(channel, isSame ? null : caller.caller());
         }
     }
@@ -69,9 +70,9 @@ public final class LiveFeeds {
      * views.
      */
     void join(View view, CallerAccess caller, LiveFeed.Viewer viewer) {
-        Rejected objection = ViewRights.objection(view.channel(), caller);
-        if (objection != null) {
-            viewer.end(objection);
+        Rejection rejection = ViewPermissions.denial(view.channel(), caller);
+        if (rejection != null) {
+            viewer.end(rejection);
             return;
         }
         LiveFeed feed;
@@ -81,7 +82,7 @@ public final class LiveFeeds {
             isNew = known == null;
             if (isNew && feeds.size() >= FEEDS_MAX) {
                 viewer.end(
-                        new Rejected(
+                        new Rejection(
                                 ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                                 "this gateway has reached its limit of "
                                         + FEEDS_MAX

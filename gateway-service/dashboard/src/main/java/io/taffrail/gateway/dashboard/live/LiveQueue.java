@@ -31,7 +31,7 @@ final class LiveQueue {
     private final ArrayDeque<Frame> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private boolean isWriting;
-    private boolean isOver;
+    private boolean isClosed;
 
     /**
      * @param data shared with other sockets; never changed
@@ -55,14 +55,14 @@ final class LiveQueue {
     }
 
     synchronized void send(JsonBytes head, byte[] data, JsonBytes tail) {
-        if (isOver) {
+        if (isClosed) {
             return;
         }
         boolean isFull = waitingBytes > WAITING_BYTES_MAX || waiting.size() >= WAITING_MAX;
         boolean areAllFull = waitingBytes > 0 && waitingBytesOfAll.get() > WAITING_BYTES_OF_ALL_MAX;
         if (isFull || areAllFull) {
-            isOver = true;
-            waiting.forEach(this::forget);
+            isClosed = true;
+            waiting.forEach(this::release);
             waiting.clear();
             return;
         }
@@ -76,7 +76,7 @@ final class LiveQueue {
         }
     }
 
-    private synchronized void forget(Frame frame) {
+    private synchronized void release(Frame frame) {
         waitingBytes -= frame.bytes();
         waitingBytesOfAll.addAndGet(-frame.bytes());
     }
@@ -90,15 +90,15 @@ final class LiveQueue {
                 end();
                 socket.disconnect();
             } finally {
-                forget(frame);
+                release(frame);
             }
         }
     }
 
     /** The client has disconnected. */
     private synchronized void end() {
-        isOver = true;
-        waiting.forEach(this::forget);
+        isClosed = true;
+        waiting.forEach(this::release);
         waiting.clear();
     }
 
@@ -109,7 +109,7 @@ final class LiveQueue {
                 return frame;
             }
             isWriting = false;
-            if (!isOver) {
+            if (!isClosed) {
                 return null;
             }
         }

@@ -2,8 +2,8 @@ package io.taffrail.gateway.dashboard.live;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.dashboard.Channel;
-import io.taffrail.gateway.dashboard.Channel.BadChannel;
-import io.taffrail.gateway.dashboard.ViewRights;
+import io.taffrail.gateway.dashboard.Channel.InvalidChannelException;
+import io.taffrail.gateway.dashboard.ViewPermissions;
 import io.taffrail.gateway.dashboard.live.LiveFeeds.View;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
@@ -12,7 +12,7 @@ import io.taffrail.gateway.json.Utf8;
 import io.taffrail.gateway.ws.Session;
 import io.taffrail.gateway.ws.Socket;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -74,12 +74,12 @@ final class LiveSession implements Session {
         /**
          * Handles a change of the caller's permissions. A per-caller view applies them by itself.
          */
-        synchronized void follow() {
-            Rejected objection = ViewRights.objection(channel, caller);
+        synchronized void onPermissionsChanged() {
+            Rejection rejection = ViewPermissions.denial(channel, caller);
             View now = View.of(channel, caller);
-            if (objection != null) {
+            if (rejection != null) {
                 feeds.leave(view, this);
-                end(objection);
+                end(rejection);
             } else if (!now.equals(view)) {
                 feeds.leave(view, this);
                 view = now;
@@ -96,7 +96,7 @@ final class LiveSession implements Session {
         }
 
         @Override
-        public void end(Rejected why) {
+        public void end(Rejection why) {
             running.remove(id, this);
             error(id, Problem.of(why));
         }
@@ -109,7 +109,7 @@ final class LiveSession implements Session {
 
     @Override
     public void text(byte[] bytes, int begin, int to) {
-        int from = Utf8.behindMark(bytes, begin, to);
+        int from = Utf8.afterByteOrderMark(bytes, begin, to);
         String id = null;
         JsonFault fault = JsonFault.of(bytes, from, to);
         if (fault != null) {
@@ -139,7 +139,7 @@ final class LiveSession implements Session {
             }
         } catch (JacksonException e) {
             error(null, Problem.badRequest("a text frame must be one JSON object with op and id"));
-        } catch (BadChannel e) {
+        } catch (InvalidChannelException e) {
             error(id, Problem.badRequest(String.valueOf(e.getMessage())));
         }
     }
@@ -186,8 +186,8 @@ final class LiveSession implements Session {
     }
 
     @Override
-    public @Nullable Rejected objection() {
-        return caller.end();
+    public @Nullable Rejection closeCause() {
+        return caller.authenticationError();
     }
 
     /** Sends a heartbeat, and applies changes of the caller's permissions. One thread at a time. */
@@ -195,7 +195,7 @@ final class LiveSession implements Session {
         Access now = caller.now();
         if (now != joinedWith) {
             joinedWith = now;
-            running.values().forEach(Subscription::follow);
+            running.values().forEach(Subscription::onPermissionsChanged);
         }
         queue.send(
                 new JsonBytes(64)

@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard.live;
 
 import io.taffrail.gateway.dashboard.Channel;
 import io.taffrail.gateway.dashboard.Dashboard;
-import io.taffrail.gateway.dashboard.series.SeriesBook.SeriesView;
+import io.taffrail.gateway.dashboard.series.TimeSeriesStore.SeriesView;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

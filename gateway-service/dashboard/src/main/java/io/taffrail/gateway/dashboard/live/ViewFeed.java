@@ -4,8 +4,8 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.dashboard.Channel;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.dashboard.Update;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class ViewFeed implements LiveFeed {
     private final Channel channel;
     private final CallerAccess caller;
     private final Dashboard dashboard;
-    private final AtomicBoolean isUnderWay = new AtomicBoolean();
+    private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
     // Guarded by this.
     private final Map<Viewer, Boolean> viewers = new LinkedHashMap<>();
@@ -73,7 +73,7 @@ final class ViewFeed implements LiveFeed {
 
     @Override
     public void refresh() {
-        if (isUnderWay.compareAndSet(false, true)) {
+        if (isRefreshing.compareAndSet(false, true)) {
             Thread.ofVirtual().name("live").start(this::build);
         }
     }
@@ -82,27 +82,28 @@ final class ViewFeed implements LiveFeed {
         try {
             dashboard
                     .view(channel, caller)
-                    .whenCompleteAsync((answer, failure) -> {
+                    .whenCompleteAsync((response, failure) -> {
                         try {
-                            take(answer, failure);
+                            onResult(response, failure);
                         } finally {
-                            isUnderWay.set(false);
+                            isRefreshing.set(false);
                         }
                     });
         } catch (RuntimeException failure) {
-            isUnderWay.set(false);
-            take(null, failure);
+            isRefreshing.set(false);
+            onResult(null, failure);
         }
     }
 
-    private synchronized void take(@Nullable Answer<?> answer, @Nullable Throwable failure) {
-        switch (answer) {
+    private synchronized void onResult(
+            @Nullable CallResult<?> response, @Nullable Throwable failure) {
+        switch (response) {
             case null -> {
                 LOG.error("building the view failed for {}", channel, failure);
                 countFailure("internal error in the gateway; see its log");
             }
-            case Answer.Given<?> given -> publish(JSON.valueToTree(given.value()));
-            case Answer.Refused<?> refused -> refuse(refused.rejected());
+            case CallResult.Success<?> given -> publish(JSON.valueToTree(given.value()));
+            case CallResult.Failure<?> rejected -> reject(rejected.rejected());
         }
     }
 
@@ -147,7 +148,7 @@ final class ViewFeed implements LiveFeed {
      * Keeps viewers that have a snapshot, unless the resource was deleted or their permission
      * revoked.
      */
-    private void refuse(Rejected why) {
+    private void reject(Rejection why) {
         boolean isGone =
                 switch (why.reason()) {
                     case UNKNOWN_TOPIC_OR_PARTITION,

@@ -2,13 +2,13 @@ package io.taffrail.gateway.dashboard.rest;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import io.taffrail.gateway.access.CallerRights;
+import io.taffrail.gateway.access.CallerPermissions;
+import io.taffrail.kernel.access.AccessDecision;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.access.Verdict;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -21,16 +21,16 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "dashboard")
 public final class AccessController {
 
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    public AccessController(CallerRights rights) {
-        this.rights = rights;
+    public AccessController(CallerPermissions permissions) {
+        this.permissions = permissions;
     }
 
     /**
      * @param why an explanation for display
      * @param acls the deciding ACLs, as {@code User:alice may READ topic orders}; if none decides,
-     * all ACLs of the resource
+     *     all ACLs of the resource
      */
     public record Answer(boolean isAllowed, String why, List<String> acls) {}
 
@@ -48,16 +48,17 @@ public final class AccessController {
             @Parameter(description = "the IP address that the user's requests come from")
                     @RequestParam(defaultValue = "127.0.0.1")
                     String host) {
-        Verdict verdict =
-                rights.rules()
-                        .verdict(new Caller(Principal.user(user), host), operation, type, name);
+        AccessDecision verdict =
+                permissions
+                        .rules()
+                        .decide(new Caller(Principal.user(user), host), operation, type, name);
         return new Answer(
                 verdict.isAllowed(),
                 why(verdict),
-                verdict.acls().stream().map(AccessController::inWords).toList());
+                verdict.acls().stream().map(AccessController::describe).toList());
     }
 
-    private static String why(Verdict verdict) {
+    private static String why(AccessDecision verdict) {
         return switch (verdict.reason()) {
             case NO_AUTHORIZER -> "No authorizer is configured: all operations are allowed.";
             case SUPER_USER -> "ACLs do not apply to super users (super.users).";
@@ -71,7 +72,7 @@ public final class AccessController {
         };
     }
 
-    private static String inWords(Acl acl) {
+    private static String describe(Acl acl) {
         String resource =
                 acl.resource().kind() == ResourceKind.CLUSTER
                         ? "the cluster"

@@ -7,7 +7,7 @@ import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ public final class BlockingViews {
         this.dashboard = dashboard;
     }
 
-    private CompletableFuture<? extends Answer<?>> view(Channel channel) {
+    private CompletableFuture<? extends CallResult<?>> view(Channel channel) {
         return dashboard.view(channel, HttpCall.callerOfThread());
     }
 

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard.rest;
 
-import io.taffrail.gateway.dashboard.Channel.BadChannel;
+import io.taffrail.gateway.dashboard.Channel.InvalidChannelException;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.rest.v3.Failures;
 import jakarta.servlet.http.HttpServletRequest;
@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public final class DashboardFailures extends Failures {
 
     @ExceptionHandler
-    ResponseEntity<?> onChannel(BadChannel failure, HttpServletRequest request) {
-        return answer(Problem.badRequest(String.valueOf(failure.getMessage())), request);
+    ResponseEntity<?> onChannel(InvalidChannelException failure, HttpServletRequest request) {
+        return respond(Problem.badRequest(String.valueOf(failure.getMessage())), request);
     }
 }

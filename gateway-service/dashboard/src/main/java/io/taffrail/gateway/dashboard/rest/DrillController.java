@@ -7,7 +7,7 @@ import io.taffrail.gateway.canary.DrillReport;
 import io.taffrail.gateway.canary.LeaderDrill;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.plan.Plan;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -32,7 +32,7 @@ public final class DrillController {
     @PostMapping("/canary/drill")
     DrillReport drill() throws InterruptedException {
         PlanRequest request = PlanRequest.ofThread();
-        Answer<DrillReport> report =
+        CallResult<DrillReport> report =
                 drill.run(
                         cluster.operations(HttpCall.callerOfThread().now()),
                         (from, to) ->

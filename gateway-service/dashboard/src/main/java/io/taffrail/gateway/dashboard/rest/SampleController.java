@@ -12,7 +12,7 @@ import io.taffrail.gateway.dashboard.sample.VolumeCounter;
 import io.taffrail.gateway.dashboard.sample.VolumeCounter.Volume;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.suggest.NoSuggestion;
@@ -60,8 +60,8 @@ public final class SampleController {
                                     "the maximum number of records to read, up to 10000; reading takes at most 2 s")
                     @RequestParam(defaultValue = RECORDS)
                     int records) {
-        within("records", records, KeySampler.RECORDS_MAX);
-        return answer(() -> keys.sample(topic, records), topic);
+        requireWithin("records", records, KeySampler.RECORDS_MAX);
+        return query(() -> keys.sample(topic, records), topic);
     }
 
     /**
@@ -79,7 +79,7 @@ public final class SampleController {
             throw new ProblemException(
                     Problem.badRequest("unknown schema type " + type + ": use AVRO or JSON"));
         }
-        return answer(
+        return query(
                 () -> {
                     try {
                         return schemas.suggest(topic, wanted);
@@ -107,7 +107,7 @@ public final class SampleController {
             @Parameter(description = "the maximum number of intervals, up to 120")
                     @RequestParam(defaultValue = BUCKETS)
                     int buckets) {
-        within("buckets", buckets, VolumeCounter.BUCKETS_MAX);
+        requireWithin("buckets", buckets, VolumeCounter.BUCKETS_MAX);
         long toMs = to == null ? clock.nowMs() : to;
         long fromMs = from == null ? Math.max(0, toMs - Math.max(0, range)) : from;
         if (fromMs < 0 || fromMs >= toMs) {
@@ -115,21 +115,21 @@ public final class SampleController {
                     Problem.badRequest(
                             "from " + fromMs + " must be at least 0 and before to " + toMs));
         }
-        return answer(
+        return query(
                 () -> volumes.count(topic, fromMs, toMs, buckets).get(WAIT_S_MAX, TimeUnit.SECONDS),
                 topic);
     }
 
-    private static void within(String name, int number, int max) {
+    private static void requireWithin(String name, int number, int max) {
         if (number < 1 || number > max) {
             throw new ProblemException(
                     Problem.badRequest(name + " " + number + " is not between 1 and " + max));
         }
     }
 
-    private static <T> T answer(Callable<Answer<T>> question, String topic) {
+    private static <T> T query(Callable<CallResult<T>> query, String topic) {
         try {
-            return orProblem(question.call());
+            return orProblem(query.call());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(Problem.overloaded("the gateway is shutting down"));

@@ -5,15 +5,15 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.dashboard.sql.RunningStatement;
-import io.taffrail.gateway.dashboard.sql.SqlAnswer;
+import io.taffrail.gateway.dashboard.sql.SqlResponse;
 import io.taffrail.gateway.dashboard.sql.Statements;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.rest.v3.StrictRequest;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -36,9 +36,9 @@ public final class SqlController {
     private static final int STATEMENT_CHARS_MAX = 100_000;
 
     /** An error can set the HTTP status only until the first space is sent. */
-    private static final long FIRST_BLANK_MS = 5_000;
+    private static final long FIRST_KEEP_ALIVE_MS = 5_000;
 
-    private static final long BLANK_MS = 500;
+    private static final long KEEP_ALIVE_MS = 500;
 
     private final Statements statements;
 
@@ -48,6 +48,7 @@ public final class SqlController {
 
     /**
      * A query request.
+     *
      * @param sql a single read-only statement
      * @param maxRecords how many of each topic's newest records to read; 0 for all
      */
@@ -64,19 +65,19 @@ public final class SqlController {
             @RequestBody Question question)
             throws IOException, InterruptedException {
         CallerAccess caller = HttpCall.caller(request);
-        Rejected overQuota = caller.overQuota(QuotaKey.CONSUMER_BYTE_RATE);
+        Rejection overQuota = caller.overQuota(QuotaKey.CONSUMER_BYTE_RATE);
         if (overQuota != null) {
             throw new ProblemException(Problem.of(overQuota));
         }
         switch (statements.begin(caller, statement(question), recordsMax(question))) {
-            case Answer.Given<RunningStatement>(RunningStatement running) -> {
+            case CallResult.Success<RunningStatement>(RunningStatement running) -> {
                 try {
                     send(request, response, running);
                 } finally {
                     running.cancel();
                 }
             }
-            case Answer.Refused<RunningStatement>(Rejected why) ->
+            case CallResult.Failure<RunningStatement>(Rejection why) ->
                     throw new ProblemException(Problem.of(why));
         }
     }
@@ -115,8 +116,8 @@ public final class SqlController {
     private static void send(
             HttpServletRequest request, HttpServletResponse response, RunningStatement running)
             throws IOException, InterruptedException {
-        Answer<SqlAnswer> answer = running.await(FIRST_BLANK_MS);
-        while (answer == null) {
+        CallResult<SqlResponse> result = running.await(FIRST_KEEP_ALIVE_MS);
+        while (result == null) {
             try {
                 begin(response);
                 response.getOutputStream().write(' ');
@@ -125,15 +126,15 @@ public final class SqlController {
                 // The client has disconnected.
                 return;
             }
-            answer = running.await(BLANK_MS);
+            result = running.await(KEEP_ALIVE_MS);
         }
-        switch (answer) {
-            case Answer.Given<SqlAnswer>(SqlAnswer rows) -> {
+        switch (result) {
+            case CallResult.Success<SqlResponse>(SqlResponse rows) -> {
                 begin(response);
-                HttpCall.caller(request).uses(QuotaKey.CONSUMER_BYTE_RATE, rows.rowBytes());
+                HttpCall.caller(request).recordUsage(QuotaKey.CONSUMER_BYTE_RATE, rows.rowBytes());
                 rows.writeTo(response.getOutputStream());
             }
-            case Answer.Refused<SqlAnswer>(Rejected why) -> {
+            case CallResult.Failure<SqlResponse>(Rejection why) -> {
                 Problem problem = Problem.of(why);
                 if (!response.isCommitted()) {
                     throw new ProblemException(problem);
@@ -147,7 +148,7 @@ public final class SqlController {
         if (!response.isCommitted()) {
             response.setContentType("application/json");
             response.setHeader("Cache-Control", "no-store");
-            HttpCall.streams(response);
+            HttpCall.disableProxyBuffering(response);
         }
     }
 }

@@ -13,7 +13,7 @@ import io.taffrail.gateway.dashboard.trace.RecordTracer;
 import io.taffrail.gateway.dashboard.trace.TraceViews;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.rest.write.ProduceRequest;
 import io.taffrail.kernel.runtime.Clock;
@@ -68,14 +68,14 @@ public final class TraceController {
             NewRecord record =
                     ProduceRequest.of(new HttpCall(request, response))
                             .record(body.bytes(), clock.nowMs());
-            Answer<Trace> answer =
-                    tracer.follow(
+            CallResult<Trace> result =
+                    tracer.trace(
                             HttpCall.caller(request),
                             topic,
                             record,
                             receivedNs,
                             trace -> write(response, trace));
-            orProblem(answer);
+            orProblem(result);
         }
     }
 
@@ -85,7 +85,7 @@ public final class TraceController {
             if (!response.isCommitted()) {
                 response.setContentType("application/x-ndjson");
                 response.setHeader("Cache-Control", "no-store");
-                HttpCall.streams(response);
+                HttpCall.disableProxyBuffering(response);
             }
             OutputStream out = response.getOutputStream();
             out.write(JSON.writeValueAsBytes(trace));

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard.sample;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.TopicPartition;
@@ -66,9 +66,9 @@ final class BatchCount {
         }
         var _ =
                 reader.fetch(partition, offset, FETCH_BYTES, 0)
-                        .thenAcceptAsync(answer -> {
+                        .thenAcceptAsync(response -> {
                             long next =
-                                    answer instanceof Answer.Given<Fetched> given
+                                    response instanceof CallResult.Success<Fetched> given
                                             ? count(given.value(), borders, offset)
                                             : -1;
                             if (next < 0) {
@@ -92,7 +92,7 @@ final class BatchCount {
         var header = new BatchHeader();
         long next = offset;
         for (int at = batches.position();
-                header.wrapIfWhole(batches, at);
+                header.wrapIfComplete(batches, at);
                 at += header.sizeInBytes()) {
             if (!header.isControl() && header.recordCount() > 0 && !add(header, borders)) {
                 return -1;

@@ -3,7 +3,7 @@ package io.taffrail.gateway.dashboard.sample;
 import io.taffrail.gateway.dashboard.sample.KeyViews.KeySample;
 import io.taffrail.gateway.dashboard.sample.KeyViews.SampledPartition;
 import io.taffrail.gateway.dashboard.sample.NewestRecords.Sample;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import java.util.Map;
@@ -30,11 +30,12 @@ public final class KeySampler {
 
     /**
      * Takes at most two seconds.
+     *
      * @param recordsMax the number of records to read, from 1 to {@link #RECORDS_MAX}
      */
-    public Answer<KeySample> sample(String topic, int recordsMax) throws InterruptedException {
+    public CallResult<KeySample> sample(String topic, int recordsMax) throws InterruptedException {
         var tally = new KeyTally(DataDecoder.ofKeys(schemas, topic));
-        Answer<Sample> read =
+        CallResult<Sample> read =
                 newest.read(
                         topic,
                         recordsMax,
@@ -46,9 +47,9 @@ public final class KeySampler {
                                         Math.max(0, record.valueLength()),
                                         record.timestamp()));
         return switch (read) {
-            case Answer.Given<Sample>(Sample sample) ->
-                    Answer.of(view(topic, recordsMax, sample, tally));
-            case Answer.Refused<Sample> refused -> Answer.refused(refused.rejected());
+            case CallResult.Success<Sample>(Sample sample) ->
+                    CallResult.of(view(topic, recordsMax, sample, tally));
+            case CallResult.Failure<Sample> rejected -> CallResult.failure(rejected.rejected());
         };
     }
 

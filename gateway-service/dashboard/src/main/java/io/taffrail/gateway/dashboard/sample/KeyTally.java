@@ -125,14 +125,14 @@ final class KeyTally {
 
     private static KeyShare share(byte[] key, Count count) {
         boolean isText = Utf8.isValid(key, 0, key.length);
-        boolean isCut = key.length > KEY_BYTES_MAX;
-        byte[] shown = isCut ? Arrays.copyOf(key, shownBytes(key, isText)) : key;
+        boolean isTruncated = key.length > KEY_BYTES_MAX;
+        byte[] shown = isTruncated ? Arrays.copyOf(key, shownBytes(key, isText)) : key;
         return new KeyShare(
                 isText
                         ? new String(shown, StandardCharsets.UTF_8)
                         : Base64.getEncoder().encodeToString(shown),
                 isText ? "text" : "base64",
-                isCut,
+                isTruncated,
                 count.records,
                 count.bytes,
                 List.copyOf(count.partitions));

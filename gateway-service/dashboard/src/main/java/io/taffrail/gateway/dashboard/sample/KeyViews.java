@@ -19,7 +19,7 @@ public final class KeyViews {
      * @param newestMs the latest timestamp; null without a record
      * @param whole whether the sample has all records of the topic
      * @param stopped the limit that ended the sample early: {@code time} or {@code bytes};
-     * otherwise null
+     *     otherwise null
      * @param top the keys with the most records, the most frequent first
      */
     public record KeySample(
@@ -39,7 +39,7 @@ public final class KeyViews {
 
     /**
      * @param key as text, or as base64 if it is not UTF-8; truncated after {@value
-     * KeyTally#KEY_BYTES_MAX} bytes
+     *     KeyTally#KEY_BYTES_MAX} bytes
      * @param encoding {@code text} or {@code base64}
      * @param cut whether the key was truncated
      * @param bytes the size of the keys and values

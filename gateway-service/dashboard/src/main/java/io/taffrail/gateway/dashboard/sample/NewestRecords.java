@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard.sample;
 
 import io.taffrail.gateway.lag.LogBounds;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
@@ -40,7 +40,7 @@ public final class NewestRecords {
     private final ClusterMetadata metadata;
     private final PartitionReader reader;
     private final Clock clock;
-    private final Semaphore places = new Semaphore(SAMPLES_MAX);
+    private final Semaphore permits = new Semaphore(SAMPLES_MAX);
 
     public NewestRecords(ClusterMetadata metadata, PartitionReader reader, Clock clock) {
         this.metadata = metadata;
@@ -50,36 +50,39 @@ public final class NewestRecords {
 
     /** Receives each record, with the reader positioned on it. */
     @FunctionalInterface
-    interface Taker {
-        void take(int partition, BatchReader record);
+    interface RecordVisitor {
+        void visit(int partition, BatchReader record);
     }
 
     /**
      * The result of sampling a topic.
+     *
      * @param stopped the limit that ended it early: {@code time} or {@code bytes}; otherwise null
      */
     record Sample(List<SampledPart> parts, @Nullable String stopped, long tookMs) {}
 
     /**
      * Takes at most two seconds.
+     *
      * @param recordsMax the maximum number of records to read
      */
-    Answer<Sample> read(String topic, int recordsMax, Taker taker) throws InterruptedException {
+    CallResult<Sample> read(String topic, int recordsMax, RecordVisitor visitor)
+            throws InterruptedException {
         TopicImage image = metadata.image().topic(topic);
         if (image == null) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic " + topic + " does not exist: list the topics at /ui/v1/topics");
         }
-        if (!places.tryAcquire()) {
-            return Answer.refused(
+        if (!permits.tryAcquire()) {
+            return CallResult.failure(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     SAMPLES_MAX + " samples are already running: retry in 2 s");
         }
         try {
-            return new Run(recordsMax, taker, clock.nanoTime()).read(image);
+            return new Run(recordsMax, visitor, clock.nanoTime()).read(image);
         } finally {
-            places.release();
+            permits.release();
         }
     }
 
@@ -87,24 +90,24 @@ public final class NewestRecords {
     private final class Run {
 
         private final int recordsMax;
-        private final Taker taker;
+        private final RecordVisitor visitor;
         private final long beganNs;
         private int records;
 
-        Run(int recordsMax, Taker taker, long beganNs) {
+        Run(int recordsMax, RecordVisitor visitor, long beganNs) {
             this.recordsMax = recordsMax;
-            this.taker = taker;
+            this.visitor = visitor;
             this.beganNs = beganNs;
         }
 
-        Answer<Sample> read(TopicImage topic) throws InterruptedException {
+        CallResult<Sample> read(TopicImage topic) throws InterruptedException {
             List<TopicPartition> partitions =
                     topic.partitions().stream()
                             .map(each -> new TopicPartition(topic.name(), each.partition()))
                             .toList();
             LogBounds bounds = inTime(LogBounds.of(reader, partitions));
             if (bounds == null) {
-                return Answer.refused(
+                return CallResult.failure(
                         ErrorCode.REQUEST_TIMED_OUT,
                         "the leaders of " + topic.name() + " did not respond within 2 s: retry");
             }
@@ -114,11 +117,12 @@ public final class NewestRecords {
             parts.forEach(part -> part.begin(total, recordsMax));
             String stopped = readAll(parts);
             long tookNs = clock.nanoTime() - beganNs;
-            return Answer.of(new Sample(parts, stopped, TimeUnit.NANOSECONDS.toMillis(tookNs)));
+            return CallResult.of(new Sample(parts, stopped, TimeUnit.NANOSECONDS.toMillis(tookNs)));
         }
 
         /**
          * Reads the partitions round-robin, so that a sample that stops early has records of all.
+         *
          * @return the limit that stopped it early, or null
          */
         private @Nullable String readAll(List<SampledPart> parts) throws InterruptedException {
@@ -158,7 +162,7 @@ public final class NewestRecords {
                 chunk.walk((_, record) -> {
                     // Ignores records that were appended since the sample began.
                     if (record.offset() < endOffset && records < recordsMax) {
-                        taker.take(part.partition.partition(), record);
+                        visitor.visit(part.partition.partition(), record);
                         records++;
                         part.records++;
                         part.withoutKey += record.hasKey() ? 0 : 1;
@@ -174,10 +178,10 @@ public final class NewestRecords {
         }
 
         /** The future's result, or null if the sample's time limit is reached. */
-        private <T> @Nullable T inTime(CompletableFuture<T> answer) throws InterruptedException {
+        private <T> @Nullable T inTime(CompletableFuture<T> response) throws InterruptedException {
             long leftNs = TIME_NS_MAX - (clock.nanoTime() - beganNs);
             try {
-                return answer.get(Math.max(0, leftNs), TimeUnit.NANOSECONDS);
+                return response.get(Math.max(0, leftNs), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 return null;
             } catch (ExecutionException e) {

@@ -3,7 +3,7 @@ package io.taffrail.gateway.dashboard.sample;
 import io.taffrail.gateway.dashboard.sample.KeyViews.SampledPartition;
 import io.taffrail.gateway.lag.LogBounds;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** One partition's part of a sample. */
@@ -22,8 +22,8 @@ final class SampledPart {
         this.partition = partition;
         this.startOffset = bounds.start(partition);
         this.endOffset = bounds.end(partition);
-        Rejected objection = bounds.objection(partition);
-        this.problem = objection == null ? null : objection.message();
+        Rejection rejection = bounds.rejection(partition);
+        this.problem = rejection == null ? null : rejection.message();
     }
 
     long length() {

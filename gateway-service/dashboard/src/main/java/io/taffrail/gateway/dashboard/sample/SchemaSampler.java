@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard.sample;
 
 import io.taffrail.gateway.dashboard.sample.NewestRecords.Sample;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchReader;
@@ -35,6 +35,7 @@ public final class SchemaSampler {
 
     /**
      * A schema in the format that the registry accepts.
+     *
      * @param records the number of records that it was inferred from
      * @param notes the uncertainties of the suggestion
      */
@@ -43,15 +44,17 @@ public final class SchemaSampler {
 
     /**
      * Takes at most about two seconds.
+     *
      * @param wanted the schema type, or null for the one that suits the records
      * @throws NoSuggestion if no schema can be inferred from the records
      */
-    public Answer<SuggestedSchema> suggest(String topic, @Nullable SchemaType wanted)
+    public CallResult<SuggestedSchema> suggest(String topic, @Nullable SchemaType wanted)
             throws InterruptedException, NoSuggestion {
         var values = new Values(DataDecoder.ofValues(schemas, topic));
-        Answer<Sample> read = newest.read(topic, RECORDS_MAX, (_, record) -> values.add(record));
-        if (read instanceof Answer.Refused<Sample> refused) {
-            return Answer.refused(refused.rejected());
+        CallResult<Sample> read =
+                newest.read(topic, RECORDS_MAX, (_, record) -> values.add(record));
+        if (read instanceof CallResult.Failure<Sample> rejected) {
+            return CallResult.failure(rejected.rejected());
         }
         if (values.inference.records() == 0) {
             throw new NoSuggestion(values.whyNone(topic));
@@ -59,7 +62,7 @@ public final class SchemaSampler {
         Suggestion found = values.inference.suggest(topic, wanted);
         List<String> notes = new ArrayList<>(values.notes());
         notes.addAll(found.notes());
-        return Answer.of(
+        return CallResult.of(
                 new SuggestedSchema(
                         topic, found.type().name(), found.text(), found.records(), notes));
     }
@@ -119,13 +122,13 @@ public final class SchemaSampler {
 
         List<String> notes() {
             List<String> notes = new ArrayList<>();
-            addLeftOut(notes, withSchema, "already written with schema " + schemaIds);
-            addLeftOut(notes, withoutJson, "not JSON");
-            addLeftOut(notes, tooLarge, "too large");
+            addSkipped(notes, withSchema, "already written with schema " + schemaIds);
+            addSkipped(notes, withoutJson, "not JSON");
+            addSkipped(notes, tooLarge, "too large");
             return notes;
         }
 
-        private static void addLeftOut(List<String> notes, int records, String why) {
+        private static void addSkipped(List<String> notes, int records, String why) {
             if (records > 0) {
                 notes.add(
                         records

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard.sample;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
@@ -42,27 +42,28 @@ public final class VolumeCounter {
      * @param fromMs the start of the first interval, in epoch milliseconds
      * @param bucketMs the length of an interval; the last one may be shorter
      * @param records the count for each interval, oldest first. The boundary between two intervals
-     * is the first offset with a timestamp at or after it (KIP-79), so records with out-of-order
-     * timestamps may be counted in a neighbouring interval
+     *     is the first offset with a timestamp at or after it (KIP-79), so records with
+     *     out-of-order timestamps may be counted in a neighbouring interval
      * @param unknown partitions without a response, which are not counted
      * @param exact false if the counts are differences of offsets, which include transaction
-     * markers, and aborted and compacted records
+     *     markers, and aborted and compacted records
      */
     public record Volume(
             long fromMs, long bucketMs, List<Long> records, List<Integer> unknown, boolean exact) {}
 
     /**
      * Looks up the offsets at each interval boundary.
+     *
      * @param fromMs in epoch milliseconds
      * @param toMs exclusive, and greater than {@code fromMs}
      * @param bucketsMax from 1 to {@link #BUCKETS_MAX}; there may be fewer
      */
-    public CompletableFuture<Answer<Volume>> count(
+    public CompletableFuture<CallResult<Volume>> count(
             String name, long fromMs, long toMs, int bucketsMax) {
         TopicImage topic = metadata.image().topic(name);
         if (topic == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(
+                    CallResult.failure(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
         }
@@ -73,7 +74,7 @@ public final class VolumeCounter {
         int affordable = Math.clamp(LOOKUPS_MAX / Math.max(1, partitions.size()), 1, bucketsMax);
         long bucketMs = Math.ceilDiv(toMs - fromMs, affordable);
         int buckets = (int) Math.ceilDiv(toMs - fromMs, bucketMs);
-        List<CompletableFuture<Map<TopicPartition, Answer<Long>>>> borders = new ArrayList<>();
+        List<CompletableFuture<Map<TopicPartition, CallResult<Long>>>> borders = new ArrayList<>();
         for (int border = 0; border <= buckets; border++) {
             long borderMs = border == buckets ? toMs : fromMs + border * bucketMs;
             borders.add(reader.offsets(partitions, borderMs));
@@ -85,14 +86,14 @@ public final class VolumeCounter {
                                 bucketMs,
                                 partitions,
                                 borders.stream().map(CompletableFuture::join).toList()))
-                .thenApply(Answer::of);
+                .thenApply(CallResult::of);
     }
 
     private CompletableFuture<Volume> volume(
             long fromMs,
             long bucketMs,
             List<TopicPartition> partitions,
-            List<Map<TopicPartition, Answer<Long>>> borders) {
+            List<Map<TopicPartition, CallResult<Long>>> borders) {
         long[] records = new long[borders.size() - 1];
         Set<Integer> unknown = new TreeSet<>();
         Map<TopicPartition, long[]> known = new HashMap<>();
@@ -100,7 +101,7 @@ public final class VolumeCounter {
             long[] offsets = new long[borders.size()];
             boolean isKnown = true;
             for (int border = 0; border < offsets.length; border++) {
-                if (borders.get(border).get(partition) instanceof Answer.Given<Long> given) {
+                if (borders.get(border).get(partition) instanceof CallResult.Success<Long> given) {
                     offsets[border] = given.value();
                 } else {
                     isKnown = false;

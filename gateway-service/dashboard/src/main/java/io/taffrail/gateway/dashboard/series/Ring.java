@@ -63,8 +63,8 @@ final class Ring {
 
     /** NaN for a step without a value. */
     float get(long step) {
-        boolean isThere = firstStep != NONE && step >= firstStep && step <= lastStep;
-        return isThere ? points[at(step)] : Float.NaN;
+        boolean isPresent = firstStep != NONE && step >= firstStep && step <= lastStep;
+        return isPresent ? points[at(step)] : Float.NaN;
     }
 
     /** The oldest step that may have a value; {@link Long#MAX_VALUE} before the first. */

@@ -7,6 +7,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * An offset range in each of several partitions.
+ *
  * @param starts the first offsets
  * @param ends the end offsets, exclusive
  */

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.dashboard.sql;
 
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.sql.SqlFailure;
-import io.taffrail.sql.process.EngineEnded;
+import io.taffrail.sql.process.EngineExitedException;
 import io.taffrail.sql.process.EngineProcess;
 import io.taffrail.sql.process.EngineProcesses;
-import io.taffrail.sql.process.JsonAnswer;
+import io.taffrail.sql.process.SqlJsonResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,12 +26,12 @@ public final class RunningStatement {
      */
     private static final int END_S_MAX = 1;
 
-    private final ReadableTopics topics;
+    private final AuthorizedTopics topics;
     private final EngineProcesses engines;
-    private final CompletableFuture<Answer<SqlAnswer>> answer =
-            new CompletableFuture<Answer<SqlAnswer>>()
+    private final CompletableFuture<CallResult<SqlResponse>> result =
+            new CompletableFuture<CallResult<SqlResponse>>()
                     .completeOnTimeout(
-                            Answer.refused(
+                            CallResult.failure(
                                     ErrorCode.REQUEST_TIMED_OUT,
                                     "the query timed out after "
                                             + TIME_S_MAX
@@ -45,58 +45,60 @@ public final class RunningStatement {
 
     private record Work(EngineProcess engine, Thread reader) {}
 
-    RunningStatement(ReadableTopics topics, EngineProcesses engines) {
+    RunningStatement(AuthorizedTopics topics, EngineProcesses engines) {
         this.topics = topics;
         this.engines = engines;
     }
 
     /**
      * Runs the statement on the calling thread.
-     * @param leave releases the statement's permit, before the result is published
+     *
+     * @param releasePermit releases the statement's permit, before the result is published
      */
-    void run(String sql, Runnable leave) {
-        Answer<SqlAnswer> found;
+    void run(String sql, Runnable releasePermit) {
+        CallResult<SqlResponse> found;
         try {
-            found = answerTo(sql);
+            found = execute(sql);
         } catch (RuntimeException | Error e) {
-            OwnProcess.endIfOutOfMemory(e);
-            leave.run();
-            answer.completeExceptionally(e);
+            OwnProcess.exitIfOutOfMemory(e);
+            releasePermit.run();
+            result.completeExceptionally(e);
             return;
         }
-        leave.run();
-        answer.complete(found);
+        releasePermit.run();
+        result.complete(found);
     }
 
-    private Answer<SqlAnswer> answerTo(String sql) {
+    private CallResult<SqlResponse> execute(String sql) {
         try {
-            EngineProcess engine = engines.take();
+            EngineProcess engine = engines.acquire();
             try {
                 begin(new Work(engine, Thread.currentThread()));
-                JsonAnswer found = engine.answer(sql, topics);
-                return Answer.of(
-                        new SqlAnswer(
+                SqlJsonResult found = engine.execute(sql, topics);
+                return CallResult.of(
+                        new SqlResponse(
                                 found,
                                 topics.recordsRead(),
                                 Stream.concat(topics.notes().stream(), found.notes().stream())
                                         .toList()));
             } finally {
                 end();
-                engines.giveBack(engine);
+                engines.release(engine);
             }
-        } catch (StatementRefused e) {
-            return Answer.refused(e.why());
-        } catch (EngineEnded e) {
-            return Answer.refused(ErrorCode.BROKER_NOT_AVAILABLE, String.valueOf(e.getMessage()));
+        } catch (StatementRejectedException e) {
+            return CallResult.failure(e.why());
+        } catch (EngineExitedException e) {
+            return CallResult.failure(
+                    ErrorCode.BROKER_NOT_AVAILABLE, String.valueOf(e.getMessage()));
         } catch (SqlFailure e) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.INVALID_REQUEST, explained(String.valueOf(e.getMessage())));
         }
     }
 
     private synchronized void begin(Work begun) {
         if (isCancelled) {
-            throw new StatementRefused(ReadableTopics.STOPPED);
+            throw new StatementRejectedException(AuthorizedTopics.STOPPED);
         }
         work = begun;
     }
@@ -116,11 +118,12 @@ public final class RunningStatement {
 
     /**
      * Waits for the result.
+     *
      * @return null on timeout
      */
-    public @Nullable Answer<SqlAnswer> await(long waitMs) throws InterruptedException {
+    public @Nullable CallResult<SqlResponse> await(long waitMs) throws InterruptedException {
         try {
-            return answer.get(waitMs, TimeUnit.MILLISECONDS);
+            return result.get(waitMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return null;
         } catch (ExecutionException e) {
@@ -139,7 +142,7 @@ public final class RunningStatement {
 
     private synchronized void endEngine() {
         if (work != null) {
-            work.engine().end();
+            work.engine().kill();
         }
     }
 }

@@ -1,19 +1,19 @@
 package io.taffrail.gateway.dashboard.sql;
 
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.gateway.search.Findings;
+import io.taffrail.gateway.search.MatchSink;
 import io.taffrail.gateway.search.Search;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.schema.format.RecordTypes;
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
-import io.taffrail.sql.TopicRecord;
-import io.taffrail.sql.TopicRecord.Header;
+import io.taffrail.sql.ScannedRecord;
+import io.taffrail.sql.ScannedRecord.Header;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a range of a topic, as a search that matches every record. */
-final class ScannedRecords implements RecordReader, Findings {
+final class ScannedRecords implements RecordReader, MatchSink {
     /** Each header becomes an object, which is far larger than its bytes. */
     private static final int HEADERS_MAX = 100_000;
 
@@ -33,14 +33,14 @@ final class ScannedRecords implements RecordReader, Findings {
     private static final int PORTION_BYTES_MAX = 8 << 20;
 
     private final Search search;
-    private final ReadRight right;
+    private final ReadPermission permission;
     private final KnownSchemas schemas;
     private final RecordParts parts;
     private final RecordTypes types = new RecordTypes();
     private DataDecoder keys = DataDecoder.ofKeys(KnownSchemas.NONE, "");
     private DataDecoder values = DataDecoder.ofValues(KnownSchemas.NONE, "");
     private final LongAdder count;
-    private List<TopicRecord> portion = List.of();
+    private List<ScannedRecord> portion = List.of();
     private long portionBytes;
     private TopicPartition partition = new TopicPartition("", 0);
 
@@ -55,7 +55,7 @@ final class ScannedRecords implements RecordReader, Findings {
      */
     ScannedRecords(
             Search search,
-            ReadRight right,
+            ReadPermission permission,
             KnownSchemas schemas,
             RecordParts parts,
             LongAdder count,
@@ -64,23 +64,23 @@ final class ScannedRecords implements RecordReader, Findings {
         this.onEnd = onEnd;
         this.readTo = new HashMap<>(starts);
         this.search = search;
-        this.right = right;
+        this.permission = permission;
         this.schemas = schemas;
         this.parts = parts;
         this.count = count;
     }
 
     @Override
-    public List<TopicRecord> next() {
+    public List<ScannedRecord> next() {
         portion = new ArrayList<>();
         portionBytes = 0;
         while (portion.isEmpty() && !search.isEnded()) {
-            Rejected refusal = right.objection();
-            if (refusal == null) {
-                refusal = step();
+            Rejection rejection = permission.rejection();
+            if (rejection == null) {
+                rejection = step();
             }
-            if (refusal != null) {
-                throw new StatementRefused(refusal);
+            if (rejection != null) {
+                throw new StatementRejectedException(rejection);
             }
         }
         if (portion.isEmpty() && onEnd != null) {
@@ -96,7 +96,7 @@ final class ScannedRecords implements RecordReader, Findings {
         return portionBytes;
     }
 
-    private @Nullable Rejected step() {
+    private @Nullable Rejection step() {
         if (!Thread.currentThread().isInterrupted()) {
             try {
                 return search.step(this);
@@ -104,7 +104,7 @@ final class ScannedRecords implements RecordReader, Findings {
                 Thread.currentThread().interrupt();
             }
         }
-        return ReadableTopics.STOPPED;
+        return AuthorizedTopics.STOPPED;
     }
 
     @Override
@@ -128,7 +128,7 @@ final class ScannedRecords implements RecordReader, Findings {
         List<Header> headers = record.headerCount() == 0 ? List.of() : new ArrayList<>();
         record.forEachHeader((name, content) -> headers.add(header(name, content)));
         var read =
-                new TopicRecord(
+                new ScannedRecord(
                         partition.partition(),
                         record.offset(),
                         record.timestamp(),

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.dashboard.sql;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.dashboard.sql.ReadableTopics.Logs;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.dashboard.sql.AuthorizedTopics.Logs;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
@@ -20,11 +20,11 @@ public final class Statements implements AutoCloseable {
 
     private final Logs logs;
     private final EngineProcesses engines;
-    private final Semaphore places = new Semaphore(RUNNING_MAX);
+    private final Semaphore permits = new Semaphore(RUNNING_MAX);
 
     /**
      * @param searches used only for statements, because a statement holds fetched data while it
-     * computes
+     *     computes
      * @param memoryBytes the engine's memory limit for one statement, in a separate process
      */
     public Statements(
@@ -35,24 +35,26 @@ public final class Statements implements AutoCloseable {
 
     /** The number of running statements. */
     public int running() {
-        return RUNNING_MAX - places.availablePermits();
+        return RUNNING_MAX - permits.availablePermits();
     }
 
     /**
      * Starts a statement.
+     *
      * @param recordsMax how many of each topic's newest records to read; 0 for all
      */
-    public Answer<RunningStatement> begin(CallerAccess caller, String sql, long recordsMax) {
-        if (!places.tryAcquire()) {
-            return Answer.refused(
+    public CallResult<RunningStatement> begin(CallerAccess caller, String sql, long recordsMax) {
+        if (!permits.tryAcquire()) {
+            return CallResult.failure(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "this gateway has reached its limit of "
                             + RUNNING_MAX
                             + " running statements: retry when one has finished");
         }
-        var statement = new RunningStatement(new ReadableTopics(logs, caller, recordsMax), engines);
-        Thread.ofPlatform().daemon().name("sql").start(() -> statement.run(sql, places::release));
-        return Answer.of(statement);
+        var statement =
+                new RunningStatement(new AuthorizedTopics(logs, caller, recordsMax), engines);
+        Thread.ofPlatform().daemon().name("sql").start(() -> statement.run(sql, permits::release));
+        return CallResult.of(statement);
     }
 
     /** Stops the running statements and the engine processes. */

@@ -1,27 +1,27 @@
 package io.taffrail.gateway.dashboard.trace;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.dashboard.trace.LeaderAnswers.Span;
+import io.taffrail.gateway.dashboard.trace.LeaderStatusHistory.Span;
+import io.taffrail.gateway.dashboard.trace.TraceViews.Failure;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Leader;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Placement;
-import io.taffrail.gateway.dashboard.trace.TraceViews.Refusal;
+import io.taffrail.gateway.dashboard.trace.TraceViews.ReplicaStatus;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Stage;
-import io.taffrail.gateway.dashboard.trace.TraceViews.Standing;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.Deliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.TopicDirectory;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.wire.PartitionStanding;
+import io.taffrail.protocol.wire.PartitionStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +59,12 @@ final class RecordTrace {
     private final BrokerProbe probe;
     private final Clock clock;
     private final Predicate<Trace> listener;
-    private final LeaderAnswers answers = new LeaderAnswers();
+    private final LeaderStatusHistory responses = new LeaderStatusHistory();
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private final long receivedMs;
 
-    private @Nullable CompletableFuture<TimedAnswer> asked;
-    private long askedNs;
+    private @Nullable CompletableFuture<TimedResponse> pendingResponse;
+    private long requestedNs;
     private long sentNs;
     private boolean isConnected = true;
 
@@ -72,7 +72,7 @@ final class RecordTrace {
      * @param sender the caller who sends the record
      * @param record the record as requested
      * @param placed the record with its partition
-     * @param topicMadeNs when the topic was created for this record; null if it already existed
+     * @param topicCreatedNs when the topic was created for this record; null if it already existed
      */
     record Start(
             CallerAccess sender,
@@ -81,13 +81,13 @@ final class RecordTrace {
             NewRecord placed,
             int nodeId,
             long receivedNs,
-            @Nullable Long topicMadeNs) {}
+            @Nullable Long topicCreatedNs) {}
 
-    private record TimedAnswer(Answer<PartitionStanding> answer, long atNs) {}
+    private record TimedResponse(CallResult<PartitionStatus> answer, long atNs) {}
 
     /** The offset and timestamp, or the reason for the rejection. */
     private record Outcome(
-            long offset, long logAppendTimeMs, @Nullable Rejected rejected, long atNs) {
+            long offset, long logAppendTimeMs, @Nullable Rejection rejected, long atNs) {
 
         /** False for a duplicate, whose offset is unknown. */
         boolean isWritten() {
@@ -116,13 +116,13 @@ final class RecordTrace {
 
     Trace run() throws InterruptedException {
         // The first status request is sent before the record, without waiting for the response.
-        ask();
+        queryLeader();
         sentNs = clock.nanoTime();
         producer.sendOne(
                 start.sender(),
                 start.topic(),
                 start.placed(),
-                Acks.ALL,
+                ProduceAcks.ALL,
                 topics.recordBytesMax(partition.topic()),
                 new OutcomeListener());
         publish("sent", null);
@@ -144,7 +144,7 @@ final class RecordTrace {
         }
         publish("acknowledged", known);
         while (isConnected
-                && !isEverywhere(known.offset())
+                && !isFullyReplicated(known.offset())
                 && clock.nanoTime() - known.atNs() < SETTLES_NS_MAX) {
             pause();
             poll();
@@ -159,7 +159,7 @@ final class RecordTrace {
         }
 
         @Override
-        public void refused(int firstTag, int count, Rejected rejected) {
+        public void rejected(int firstTag, int count, Rejection rejected) {
             outcome.complete(new Outcome(-1, -1, rejected, clock.nanoTime()));
         }
     }
@@ -170,26 +170,26 @@ final class RecordTrace {
     }
 
     /** Queries the leader, unless a response is still pending. */
-    private CompletableFuture<TimedAnswer> ask() {
-        CompletableFuture<TimedAnswer> pending = asked;
+    private CompletableFuture<TimedResponse> queryLeader() {
+        CompletableFuture<TimedResponse> pending = pendingResponse;
         if (pending == null) {
-            askedNs = clock.nanoTime();
+            requestedNs = clock.nanoTime();
             pending =
-                    probe.standing(partition)
-                            .thenApply(answer -> new TimedAnswer(answer, clock.nanoTime()));
-            asked = pending;
+                    probe.partitionStatus(partition)
+                            .thenApply(response -> new TimedResponse(response, clock.nanoTime()));
+            pendingResponse = pending;
         }
         return pending;
     }
 
     /** Waits for the leader's response, at most until the next update is due. */
     private void poll() throws InterruptedException {
-        CompletableFuture<TimedAnswer> pending = ask();
+        CompletableFuture<TimedResponse> pending = queryLeader();
         try {
-            TimedAnswer heard = pending.get(UPDATE_NS, TimeUnit.NANOSECONDS);
-            asked = null;
-            if (heard.answer() instanceof Answer.Given<PartitionStanding> given) {
-                answers.add(askedNs, heard.atNs(), given.value());
+            TimedResponse received = pending.get(UPDATE_NS, TimeUnit.NANOSECONDS);
+            pendingResponse = null;
+            if (received.answer() instanceof CallResult.Success<PartitionStatus> given) {
+                responses.add(requestedNs, received.atNs(), given.value());
             }
         } catch (TimeoutException e) {
             // Still pending: the next call waits for it.
@@ -199,8 +199,8 @@ final class RecordTrace {
     }
 
     /** Whether every replica has the offset, according to the leader. A duplicate has no offset. */
-    private boolean isEverywhere(long offset) {
-        PartitionStanding newest = answers.newest();
+    private boolean isFullyReplicated(long offset) {
+        PartitionStatus newest = responses.newest();
         return offset < 0
                 || newest != null
                         && newest.highWatermark() > offset
@@ -214,7 +214,7 @@ final class RecordTrace {
     }
 
     private Trace trace(String state, @Nullable Outcome known) {
-        Rejected rejected = known == null ? null : known.rejected();
+        Rejection rejected = known == null ? null : known.rejected();
         Outcome written = known == null || !known.isWritten() ? null : known;
         return new Trace(
                 state,
@@ -230,11 +230,11 @@ final class RecordTrace {
                 image.replicas(),
                 image.isr(),
                 stages(known),
-                standing(answers.newest()),
-                answers.count(),
+                status(responses.newest()),
+                responses.count(),
                 rejected == null
                         ? null
-                        : new Refusal(rejected.reason().name(), rejected.message()));
+                        : new Failure(rejected.reason().name(), rejected.message()));
     }
 
     private long timestampMs(Outcome written) {
@@ -244,9 +244,9 @@ final class RecordTrace {
 
     private Placement placement() {
         byte[] key = start.record().key();
-        boolean isAsked = start.record().partition() != NewRecord.ANY_PARTITION;
+        boolean isExplicit = start.record().partition() != NewRecord.ANY_PARTITION;
         return new Placement(
-                isAsked ? "asked" : key != null ? "key" : "any",
+                isExplicit ? "asked" : key != null ? "key" : "any",
                 key == null ? null : Long.valueOf(Murmur2.hash(key) & 0x7fffffff),
                 start.topic().partitions().size());
     }
@@ -260,8 +260,8 @@ final class RecordTrace {
     private List<Stage> stages(@Nullable Outcome known) {
         List<Stage> stages = new ArrayList<>();
         stages.add(exact("received", start.receivedNs()));
-        if (start.topicMadeNs() != null) {
-            stages.add(exact("topic_made", start.topicMadeNs()));
+        if (start.topicCreatedNs() != null) {
+            stages.add(exact("topic_made", start.topicCreatedNs()));
         }
         stages.add(exact("sent", sentNs));
         if (known == null || !known.isWritten()) {
@@ -269,9 +269,9 @@ final class RecordTrace {
         }
         long offset = known.offset();
         int leader = image.leader();
-        stages.add(implied("appended", leader, known, PartitionStanding::endOffset));
+        stages.add(implied("appended", leader, known, PartitionStatus::endOffset));
         // The acknowledgement does not imply it: a topic may be configured not to wait for disks.
-        stages.add(seen("synced", leader, offset, PartitionStanding::syncedOffset));
+        stages.add(seen("synced", leader, offset, PartitionStatus::syncedOffset));
         for (int replica : image.replicas()) {
             if (replica != leader) {
                 stages.add(
@@ -279,10 +279,10 @@ final class RecordTrace {
                                 "replicated",
                                 replica,
                                 offset,
-                                standing -> LeaderAnswers.endOf(standing, replica)));
+                                status -> LeaderStatusHistory.endOf(status, replica)));
             }
         }
-        stages.add(implied("readable", leader, known, PartitionStanding::highWatermark));
+        stages.add(implied("readable", leader, known, PartitionStatus::highWatermark));
         stages.add(exact("acknowledged", known.atNs()));
         return stages;
     }
@@ -291,9 +291,8 @@ final class RecordTrace {
         return new Stage(name, null, us(atNs), us(atNs));
     }
 
-    private Stage seen(
-            String name, int broker, long offset, ToLongFunction<PartitionStanding> end) {
-        Span span = answers.passed(offset, end);
+    private Stage seen(String name, int broker, long offset, ToLongFunction<PartitionStatus> end) {
+        Span span = responses.passed(offset, end);
         return span == null
                 ? new Stage(name, broker, null, null)
                 : stage(name, broker, span.notBefore(sentNs));
@@ -301,8 +300,8 @@ final class RecordTrace {
 
     /** A step that the acknowledgement implies, even if it was not observed. */
     private Stage implied(
-            String name, int broker, Outcome known, ToLongFunction<PartitionStanding> end) {
-        Span span = answers.passed(known.offset(), end);
+            String name, int broker, Outcome known, ToLongFunction<PartitionStatus> end) {
+        Span span = responses.passed(known.offset(), end);
         Span widest = span == null ? new Span(sentNs, known.atNs()) : span;
         return stage(name, broker, widest.notBefore(sentNs).notAfter(known.atNs()));
     }
@@ -315,7 +314,7 @@ final class RecordTrace {
         return TimeUnit.NANOSECONDS.toMicros(atNs - start.receivedNs());
     }
 
-    private static @Nullable Standing standing(@Nullable PartitionStanding now) {
+    private static @Nullable ReplicaStatus status(@Nullable PartitionStatus now) {
         if (now == null) {
             return null;
         }
@@ -325,7 +324,7 @@ final class RecordTrace {
                         followers.put(
                                 each.id(),
                                 each.endOffset() < 0 ? null : String.valueOf(each.endOffset())));
-        return new Standing(
+        return new ReplicaStatus(
                 now.leaderEpoch(),
                 String.valueOf(now.endOffset()),
                 String.valueOf(now.syncedOffset()),

@@ -2,13 +2,13 @@ package io.taffrail.gateway.dashboard.trace;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.TopicDirectory;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.concurrent.Semaphore;
@@ -18,14 +18,14 @@ import java.util.function.Predicate;
 public final class RecordTracer {
 
     /** The limit on concurrent traces, each of which polls its leader continuously. */
-    private static final int FOLLOWED_MAX = 4;
+    private static final int TRACES_MAX = 4;
 
     private final TopicDirectory topics;
     private final BatchingProducer producer;
     private final BrokerProbe probe;
     private final int nodeId;
     private final Clock clock;
-    private final Semaphore places = new Semaphore(FOLLOWED_MAX);
+    private final Semaphore permits = new Semaphore(TRACES_MAX);
 
     public RecordTracer(
             TopicDirectory topics,
@@ -43,35 +43,37 @@ public final class RecordTracer {
     /**
      * Sends a record with acks=all. Returns once every replica has it, or shortly after the
      * acknowledgement. Creates a missing topic, as producing does.
+     *
      * @param receivedNs when the request was received, on the monotonic clock
      * @param listener receives each update; returns false if the client has disconnected
      * @return a rejection if nothing was sent, in which case the listener was not called
      */
-    public Answer<Trace> follow(
+    public CallResult<Trace> trace(
             CallerAccess caller,
             String topicName,
             NewRecord record,
             long receivedNs,
             Predicate<Trace> listener)
             throws InterruptedException {
-        if (!places.tryAcquire()) {
-            return Answer.refused(
+        if (!permits.tryAcquire()) {
+            return CallResult.failure(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
-                    FOLLOWED_MAX + " records are already being traced: retry in 1 s");
+                    TRACES_MAX + " records are already being traced: retry in 1 s");
         }
         try {
             boolean isKnown = topics.image().topic(topicName) != null;
             return switch (topics.findOrCreate(topicName, caller)) {
-                case Answer.Refused<TopicImage> refused -> Answer.refused(refused.rejected());
-                case Answer.Given<TopicImage> given ->
-                        follow(caller, given.value(), !isKnown, record, receivedNs, listener);
+                case CallResult.Failure<TopicImage> rejected ->
+                        CallResult.failure(rejected.rejected());
+                case CallResult.Success<TopicImage> given ->
+                        trace(caller, given.value(), !isKnown, record, receivedNs, listener);
             };
         } finally {
-            places.release();
+            permits.release();
         }
     }
 
-    private Answer<Trace> follow(
+    private CallResult<Trace> trace(
             CallerAccess caller,
             TopicImage topic,
             boolean isNewTopic,
@@ -80,19 +82,19 @@ public final class RecordTracer {
             Predicate<Trace> listener)
             throws InterruptedException {
         if (record.key() == null && topics.isCompacted(topic.name())) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.INVALID_RECORD,
                     "topic " + topic.name() + " is compacted and the record has no key: add one");
         }
         NewRecord placed;
         switch (producer.placed(topic, record)) {
-            case Answer.Given<NewRecord>(NewRecord found) -> placed = found;
-            case Answer.Refused<NewRecord>(Rejected why) -> {
-                return Answer.refused(why);
+            case CallResult.Success<NewRecord>(NewRecord found) -> placed = found;
+            case CallResult.Failure<NewRecord>(Rejection why) -> {
+                return CallResult.failure(why);
             }
         }
         if (placed.partition() >= topic.partitions().size()) {
-            return Answer.refused(
+            return CallResult.failure(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic "
                             + topic.name()
@@ -111,6 +113,6 @@ public final class RecordTracer {
                         receivedNs,
                         isNewTopic ? clock.nanoTime() : null);
         var trace = new RecordTrace(start, topics, producer, probe, clock, listener);
-        return Answer.of(trace.run());
+        return CallResult.of(trace.run());
     }
 }

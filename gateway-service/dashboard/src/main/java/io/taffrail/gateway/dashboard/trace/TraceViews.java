@@ -14,11 +14,12 @@ public final class TraceViews {
 
     /**
      * The trace so far. Each update extends the previous one.
+     *
      * @param state {@code sent}, {@code waiting}, {@code acknowledged}, {@code refused}, or {@code
-     * settled} when every replica has the record or the trace has ended
+     *     settled} when every replica has the record or the trace has ended
      * @param offset null before the acknowledgement
      * @param timestampMs the record's timestamp in the log, in epoch milliseconds; null before the
-     * acknowledgement
+     *     acknowledgement
      * @param gateway the id of the gateway that received the record
      * @param receivedMs when the gateway received it, in epoch milliseconds
      * @param leader the leader when the record was sent
@@ -41,13 +42,13 @@ public final class TraceViews {
             List<Integer> replicas,
             List<Integer> isr,
             List<Stage> stages,
-            @Nullable Standing standing,
+            @Nullable ReplicaStatus standing,
             int looks,
-            @Nullable Refusal problem) {}
+            @Nullable Failure problem) {}
 
     /**
      * @param why how the partition was chosen: {@code key} by the key's hash, {@code asked} by the
-     * request, or {@code any} without a key
+     *     request, or {@code any} without a key
      * @param keyHash 31 bits, as computed by Kafka clients; null without a key
      * @param partitions the topic's partition count
      */
@@ -58,8 +59,9 @@ public final class TraceViews {
     /**
      * A step of the trace. If both times are equal, it happened exactly then. Otherwise the leader
      * was polled, and the step happened between {@code fromUs} and {@code toUs}.
+     *
      * @param name {@code received}, {@code topic_made}, {@code sent}, {@code appended}, {@code
-     * synced}, {@code replicated}, {@code readable}, {@code acknowledged}
+     *     synced}, {@code replicated}, {@code readable}, {@code acknowledged}
      * @param broker the broker of the step; null for the gateway
      * @param fromUs in microseconds since the gateway received the record; null if not observed
      */
@@ -67,7 +69,7 @@ public final class TraceViews {
             String name, @Nullable Integer broker, @Nullable Long fromUs, @Nullable Long toUs) {}
 
     /** The end offset of each replica as text; null for a replica that has not fetched. */
-    public record Standing(
+    public record ReplicaStatus(
             int leaderEpoch,
             String endOffset,
             String syncedOffset,
@@ -75,5 +77,5 @@ public final class TraceViews {
             Map<Integer, @Nullable String> followers) {}
 
     /** Why the record was not acknowledged. */
-    public record Refusal(String reason, String detail) {}
+    public record Failure(String reason, String detail) {}
 }

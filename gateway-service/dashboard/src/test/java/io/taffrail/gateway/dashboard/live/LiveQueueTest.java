@@ -50,7 +50,7 @@ class LiveQueueTest {
 
         client.read(socket);
         await().until(socket::isClosed);
-        // What was being written is finished, and then comes the end.
+        // The frame in progress is completed before the close frame.
         assertThat(client.sent().length).isLessThan(3 * FRAME_BYTES);
         assertThat(client.text()).endsWith("the client is reading too slowly: reconnect");
         assertThat(client.closeCode()).isEqualTo(CloseCode.TRY_AGAIN_LATER);
@@ -86,7 +86,7 @@ class LiveQueueTest {
         await().until(() -> waitingBytesOfAll.get() == 0);
     }
 
-    /** Takes nothing before it reads. */
+    /** Accepts no bytes until it starts reading. */
     private static final class HeldClient implements SocketOutput {
 
         private volatile boolean isReading;
@@ -123,7 +123,7 @@ class LiveQueueTest {
             return new String(sent(), StandardCharsets.ISO_8859_1);
         }
 
-        /** Of the last frame: two bytes before its reason. */
+        /** The last frame's close code, which is the two bytes before its reason. */
         int closeCode() {
             byte[] all = sent();
             int reasonBytes = "the client is reading too slowly: reconnect".length();

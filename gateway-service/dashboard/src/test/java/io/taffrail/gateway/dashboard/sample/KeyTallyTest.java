@@ -66,7 +66,7 @@ class KeyTallyTest {
     }
 
     @Test
-    void aLongKeyIsCutBetweenTwoCharacters() {
+    void aLongKeyIsTruncatedAtACharacterBoundary() {
         add(0, "x".repeat(KeyTally.KEY_BYTES_MAX - 1) + "é", 1);
         add(0, "x".repeat(KeyTally.KEY_BYTES_MAX - 1) + "è", 1);
 

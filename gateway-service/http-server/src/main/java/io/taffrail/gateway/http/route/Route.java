@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of the {@link RouteTable}.
+ *
  * @param method {@code *} for every method
  * @param pattern in the syntax of Spring and OpenAPI
  * @param handler null if Spring finds the controller
@@ -16,7 +17,7 @@ public record Route(
         String method,
         String pattern,
         List<String> segments,
-        Need need,
+        RouteRequirement requirement,
         @Nullable String handler,
         List<String> parameters,
         List<Inapplicable> inapplicable,

@@ -92,7 +92,7 @@ final class RouteFile {
                 head[0],
                 head[1],
                 List.copyOf(HttpCall.segments(head[1])),
-                Need.parse(head[2]),
+                RouteRequirement.parse(head[2]),
                 handler,
                 List.copyOf(parameters),
                 List.copyOf(inapplicable),

@@ -2,7 +2,7 @@ package io.taffrail.gateway.http.route;
 
 import io.taffrail.gateway.http.DryRunResult;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.ProxyErrors;
@@ -55,7 +55,7 @@ public class RouteServlet extends HttpServlet {
 
     protected void fail(HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
-        ProxyErrors.answerByPath(request, response, problem);
+        ProxyErrors.respondByPath(request, response, problem);
     }
 
     @Override
@@ -70,7 +70,7 @@ public class RouteServlet extends HttpServlet {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             fail(request, response, Problem.overloaded("the gateway is shutting down"));
-        } catch (IncompleteAnswer e) {
+        } catch (IncompleteResponseException e) {
             LOG.warn(
                     "{} {} was aborted: {}",
                     request.getMethod(),
@@ -101,7 +101,9 @@ public class RouteServlet extends HttpServlet {
     }
 
     protected void authorize(HttpCall call, RouteMatch path) {
-        if (path.route().need() instanceof Need.Right(var operation, var kind, String variable)
+        if (path.route().requirement()
+                        instanceof
+                        RouteRequirement.Permission(var operation, var kind, String variable)
                 && variable != null) {
             String name = path.get(variable);
             // A read can name several topics.
@@ -115,7 +117,7 @@ public class RouteServlet extends HttpServlet {
 
     private Problem unmatched(HttpCall call, List<String> path) {
         List<Route> siblings =
-                RouteTable.near(path).stream()
+                RouteTable.withSameRoot(path).stream()
                         .filter(route -> handlers.containsKey(route.handler()))
                         .filter(route -> route.segments().size() == path.size())
                         .filter(route -> route.matchesStart(path, path.size() - 1))

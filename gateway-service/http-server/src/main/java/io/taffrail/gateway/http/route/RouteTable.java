@@ -66,7 +66,7 @@ public final class RouteTable {
     }
 
     /** The rows whose paths begin with the same segment. */
-    static List<Route> near(List<String> segments) {
+    static List<Route> withSameRoot(List<String> segments) {
         return segments.isEmpty()
                 ? List.of()
                 : BY_ROOT.getOrDefault(segments.getFirst(), List.of());
@@ -75,7 +75,7 @@ public final class RouteTable {
     /** The row for these decoded segments, or null. HEAD has the row of GET. */
     static @Nullable RouteMatch find(String method, List<String> segments) {
         String wanted = method.equals("HEAD") ? "GET" : method;
-        for (Route route : near(segments)) {
+        for (Route route : withSameRoot(segments)) {
             if (route.matches(segments) && route.method().equals(wanted)) {
                 return new RouteMatch(route, segments);
             }

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.idempotency.api;
 
-import io.taffrail.gateway.idempotency.KeyShards;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.idempotency.IdempotencyPartitions;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -18,26 +18,27 @@ import io.taffrail.protocol.wire.KeyedWriteResponse;
  */
 public final class KeyedWriteHandler implements ApiHandler {
 
-    private final KeyShards shards;
+    private final IdempotencyPartitions partitions;
 
-    public KeyedWriteHandler(KeyShards shards) {
-        this.shards = shards;
+    public KeyedWriteHandler(IdempotencyPartitions partitions) {
+        this.partitions = partitions;
     }
 
     @Override
     public ApiRange range() {
-        return ApiRange.ours(ApiCatalog.KEYED_WRITE);
+        return ApiRange.ofExtension(ApiCatalog.KEYED_WRITE);
     }
 
     @Override
     public void handle(Exchange exchange) {
-        shards.submit(exchange.request(KeyedWriteRequest.class).write())
-                .thenAccept(answer ->
+        partitions
+                .submit(exchange.request(KeyedWriteRequest.class).write())
+                .thenAccept(response ->
                         exchange.respond(
-                                switch (answer) {
-                                    case Answer.Given<KeyedOutcome>(KeyedOutcome outcome) ->
+                                switch (response) {
+                                    case CallResult.Success<KeyedOutcome>(KeyedOutcome outcome) ->
                                             KeyedWriteResponse.of(outcome);
-                                    case Answer.Refused<KeyedOutcome>(Rejected why) ->
+                                    case CallResult.Failure<KeyedOutcome>(Rejection why) ->
                                             KeyedWriteResponse.error(
                                                     ErrorTable.code(why.reason()), why.message());
                                 }));

@@ -11,15 +11,15 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class HttpStreams {
 
-    private static final int KEPT_REQUEST = 16;
+    private static final int RETAINED_REQUEST_WEIGHT = 16;
 
-    private final ConnectionBound bound;
+    private final ConnectionLimit limit;
     private final Spool spool;
     private final AtomicInteger open = new AtomicInteger();
-    private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong rejected = new AtomicLong();
 
-    public HttpStreams(ConnectionBound bound, Spool spool) {
-        this.bound = bound;
+    public HttpStreams(ConnectionLimit limit, Spool spool) {
+        this.limit = limit;
         this.spool = spool;
     }
 
@@ -30,23 +30,23 @@ public final class HttpStreams {
 
     /** The slot of one stream, held until it is closed. */
     @FunctionalInterface
-    public interface Room extends AutoCloseable {
+    public interface Slot extends AutoCloseable {
         @Override
         void close();
     }
 
     /**
      * @param isTakenOver whether Tomcat releases the request; otherwise the stream counts as
-     * several
+     *     several
      * @throws ProblemException if the limit is reached
      */
-    public Room enter(boolean isTakenOver) {
-        int count = isTakenOver ? 1 : KEPT_REQUEST;
+    public Slot enter(boolean isTakenOver) {
+        int count = isTakenOver ? 1 : RETAINED_REQUEST_WEIGHT;
         // A single stream is always accepted.
-        if (open.getAndAdd(count) >= bound.max()) {
+        if (open.getAndAdd(count) >= limit.max()) {
             open.addAndGet(-count);
-            refused.incrementAndGet();
-            throw new ProblemException(bound.refusal());
+            rejected.incrementAndGet();
+            throw new ProblemException(limit.rejection());
         }
         return () -> open.addAndGet(-count);
     }
@@ -57,11 +57,11 @@ public final class HttpStreams {
 
     /** The maximum number of open streams. */
     public int max() {
-        return bound.max();
+        return limit.max();
     }
 
     /** The number of streams rejected because of the limit. */
-    public long refused() {
-        return refused.get();
+    public long rejected() {
+        return rejected.get();
     }
 }

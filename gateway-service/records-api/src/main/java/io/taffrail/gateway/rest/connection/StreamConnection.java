@@ -2,7 +2,7 @@ package io.taffrail.gateway.rest.connection;
 
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.tomcat.ChunkedOutput;
 import io.taffrail.gateway.tomcat.ReleasableBuffers;
 import jakarta.servlet.ServletException;
@@ -35,8 +35,9 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
     public interface Body {
         /**
          * Starts writing, and returns without waiting for the end.
+         *
          * @return completes when everything is written, or exceptionally with the reason why the
-         * body is incomplete
+         *     body is incomplete
          */
         CompletableFuture<Void> start(OutputStream out);
 
@@ -58,13 +59,14 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
 
         /**
          * Sends the whole body on the calling thread.
+         *
          * @throws IOException if the client has disconnected
          */
         default void send(OutputStream out) throws IOException {
             try {
                 start(out).join();
             } catch (CompletionException e) {
-                if (e.getCause() instanceof IncompleteAnswer incomplete) {
+                if (e.getCause() instanceof IncompleteResponseException incomplete) {
                     throw incomplete;
                 }
                 throw new IOException(e.getCause());
@@ -72,7 +74,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         }
     }
 
-    private record Plan(Body body, boolean isInChunks, HttpStreams.Room room) {}
+    private record Plan(Body body, boolean isChunked, HttpStreams.Slot slot) {}
 
     private @Nullable SocketWrapperBase<?> connection;
     private @Nullable Plan plan;
@@ -80,22 +82,23 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
 
     /**
      * Sends the response headers, and then the body once Tomcat has released the request.
-     * @param room released when the body has ended
+     *
+     * @param slot released when the body has ended
      */
-    static void answer(HttpCall call, Body body, HttpStreams.Room room) throws IOException {
-        boolean isInChunks = call.request().getProtocol().equals("HTTP/1.1");
+    static void respond(HttpCall call, Body body, HttpStreams.Slot slot) throws IOException {
+        boolean isChunked = call.request().getProtocol().equals("HTTP/1.1");
         call.response().setHeader("Connection", "close");
-        if (isInChunks) {
+        if (isChunked) {
             call.response().setHeader("Transfer-Encoding", "chunked");
         }
         try {
             call.response().flushBuffer();
-            call.request().upgrade(StreamConnection.class).plan = new Plan(body, isInChunks, room);
+            call.request().upgrade(StreamConnection.class).plan = new Plan(body, isChunked, slot);
         } catch (IOException e) {
-            room.close();
+            slot.close();
             throw e;
         } catch (ServletException e) {
-            room.close();
+            slot.close();
             throw new IOException(e);
         }
     }
@@ -119,7 +122,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         }
         // Tomcat does not see these writes, so it would time out a client that is reading.
         wrapper.setWriteTimeout(-1);
-        var out = new ChunkedOutput(wrapper, prepared.isInChunks(), prepared.body()::stalled);
+        var out = new ChunkedOutput(wrapper, prepared.isChunked(), prepared.body()::stalled);
         output = out;
         start(prepared.body(), out)
                 .whenCompleteAsync(
@@ -132,7 +135,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
                                 // The client has disconnected, so the failure cannot be reported.
                             } finally {
                                 wrapper.close();
-                                prepared.room().close();
+                                prepared.slot().close();
                             }
                         },
                         // Writing the last chunk may block, and a group member's body completes on
@@ -152,7 +155,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
     @Override
     public SocketState upgradeDispatch(SocketEvent event) {
         return switch (event) {
-            case OPEN_READ -> passOver();
+            case OPEN_READ -> discardInput();
             case OPEN_WRITE -> {
                 wakeWriter();
                 yield SocketState.UPGRADED;
@@ -166,7 +169,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
      * Discards any input. A client that half-closes the connection may still be reading, so only a
      * write shows whether it is connected.
      */
-    private SocketState passOver() {
+    private SocketState discardInput() {
         SocketWrapperBase<?> wrapper = connection;
         try {
             while (wrapper != null && wrapper.isReadyForRead()) {

@@ -14,12 +14,12 @@ import io.taffrail.gateway.queue.QueueCreation;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.config.DeadLetterRights;
+import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -98,7 +98,7 @@ public final class QueueAdministration {
 
     void list(HttpCall call, String topic) throws IOException {
         if (topic.equals(ALL_TOPICS)) {
-            orProblem(call.caller().end());
+            orProblem(call.caller().authenticationError());
         } else {
             call.require(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
             orProblem(services.metadata().topic(topic));
@@ -202,7 +202,7 @@ public final class QueueAdministration {
             HttpCall call, MetadataImage image, String group, List<ConfigChange> changes) {
         Map<String, @Nullable String> values = new HashMap<>();
         changes.forEach(each -> values.put(each.name(), each.value()));
-        String written = DeadLetterRights.writtenAfter(image, group, values);
+        String written = DeadLetterPermissions.writtenAfter(image, group, values);
         if (written != null) {
             call.require(Operation.WRITE, ResourceKind.TOPIC, written);
         }
@@ -252,7 +252,7 @@ public final class QueueAdministration {
     void delete(HttpCall call, String topic, String group) {
         TopicImage found = authorize(call, topic, Operation.READ);
         var _ = existing(call, topic, group);
-        orProblem(services.metadata().image().access().queueDeletionObjection(topic, group));
+        orProblem(services.metadata().image().access().queueDeletionRejection(topic, group));
         PlanRequest.of(call.request())
                 .confirm(
                         () ->
@@ -267,7 +267,7 @@ public final class QueueAdministration {
                         () -> {
                             if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
                                 orProblem(
-                                        new Rejected(
+                                        new Rejection(
                                                 ErrorCode.NON_EMPTY_GROUP,
                                                 "group "
                                                         + group
@@ -343,7 +343,7 @@ public final class QueueAdministration {
     }
 
     private static @Nullable String problem(QueueResult partition) {
-        Rejected error = partition.error();
+        Rejection error = partition.error();
         QueueCounts counts = partition.counts();
         return error != null ? error.message() : counts == null ? null : counts.problem();
     }

@@ -15,7 +15,7 @@ import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.ReservedMemory;
@@ -137,7 +137,7 @@ public final class QueueEndpoint {
         } catch (PlanException e) {
             throw new ProblemException(Problem.badRequest("Invalid lock: " + e.getMessage()));
         }
-        orProblem(new GatewayFetch(lockMs).objection());
+        orProblem(new GatewayFetch(lockMs).rejection());
         return new QueueWorker.Options(
                 call.number("limit", QueueWorker.LIMIT_DEFAULT, 1, QueueWorker.LIMIT_MAX),
                 lockMs,
@@ -162,7 +162,7 @@ public final class QueueEndpoint {
         head.ascii("\"records\":[");
         orProblem(call.caller().overQuota(QuotaKey.CONSUMER_BYTE_RATE));
         // A waiting request holds the web server's buffers, like a stream over HTTP/2.
-        try (HttpStreams.Room _ = waitMs > 0 ? streams.enter(false) : () -> {}) {
+        try (HttpStreams.Slot _ = waitMs > 0 ? streams.enter(false) : () -> {}) {
             CompletableFuture<Void> ended = services.streams().opened(worker::stop);
             try {
                 poll(call, worker, options, waitMs, head);
@@ -183,9 +183,9 @@ public final class QueueEndpoint {
             int waitMs,
             JsonBytes head)
             throws IOException, InterruptedException {
-        long startMs = services.stopwatchMs();
+        long startMs = services.monotonicMs();
         while (true) {
-            Answer<List<String>> result;
+            CallResult<List<String>> result;
             long leftMs;
             try (HeldBytes held = services.memory().hold()) {
                 orProblem(held.reserve(QueueWorker.JSON_BYTES));
@@ -201,15 +201,17 @@ public final class QueueEndpoint {
                                     return true;
                                 });
                 long allowedMs =
-                        result instanceof Answer.Given<?> ? waitMs : Math.max(waitMs, RETRY_FOR_MS);
-                leftMs = startMs + allowedMs - services.stopwatchMs();
+                        result instanceof CallResult.Success<?>
+                                ? waitMs
+                                : Math.max(waitMs, RETRY_FOR_MS);
+                leftMs = startMs + allowedMs - services.monotonicMs();
                 if (leftMs <= 0 || worker.isStopped() || !QueueWorker.isWorthRepeating(result)) {
                     List<String> receipts = orProblem(result);
                     held.trim();
                     try {
                         send(call, head, held);
                     } catch (IOException e) {
-                        worker.giveBack(receipts, FAILED_WRITE_DELAY_MS);
+                        worker.returnUndelivered(receipts, FAILED_WRITE_DELAY_MS);
                         throw e;
                     }
                     return;
@@ -241,18 +243,19 @@ public final class QueueEndpoint {
         QueueWorker worker = worker(call, path);
         Settlement.Kind kind =
                 Objects.requireNonNull(Settlement.Kind.of(path.segments().getLast()));
-        Settlement asked =
+        Settlement settlement =
                 parse(bodies, call, text -> Settlement.parse(kind, fields(text), Set.of()));
-        List<QueueResult> results = orProblem(worker.settle(asked).join());
-        orProblem(asked.commonError(results));
-        JsonBytes out = asked.appendResults(new JsonBytes(256).ascii("{"), results).ascii("}\n");
+        List<QueueResult> results = orProblem(worker.settle(settlement).join());
+        orProblem(settlement.commonError(results));
+        JsonBytes out =
+                settlement.appendResults(new JsonBytes(256).ascii("{"), results).ascii("}\n");
         boolean isComplete = results.stream().allMatch(each -> each.error() == null);
         call.json(isComplete ? 200 : 207, out.toByteArray());
     }
 
     /**
      * @param listsDeleted optional, because older versions of the command line expect only numbers
-     * in the response
+     *     in the response
      */
     private record RedriveRequest(
             @Nullable Long limit, @JsonProperty("list_deleted") @Nullable Boolean listsDeleted) {}

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.gateway.search.Findings;
+import io.taffrail.gateway.search.MatchSink;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.RecordEncoder;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * and the rest off-heap. If no off-heap memory is available, results are written in small parts, so
  * that no search waits for another search's slow client.
  */
-final class FoundRecords implements Findings {
+final class FoundRecords implements MatchSink {
 
     private static final int HELD_BYTES_MAX = 1024 * 1024;
     private static final int PART_BYTES = 32 * 1024;
@@ -70,7 +70,7 @@ final class FoundRecords implements Findings {
         }
         encoder.encode(record);
         if (part.size() >= PART_BYTES) {
-            isReserved = isReserved || held.reserveAtOnce(HELD_BYTES_MAX);
+            isReserved = isReserved || held.tryReserve(HELD_BYTES_MAX);
             if (part.size() > HELD_BYTES_MAX) {
                 // Move a large record off the heap before the next search runs.
                 hold();
@@ -111,7 +111,7 @@ final class FoundRecords implements Findings {
             // The client may be slow, and a record may have been large.
             part = new JsonBytes(PART_BYTES_AT_REST);
             encoder = null;
-            held.cut(Math.max(0, held.size() - withoutLast));
+            held.truncate(Math.max(0, held.size() - withoutLast));
             writeHeld(out);
             held.close();
             isReserved = false;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest.read;
 
-import io.taffrail.gateway.access.ReadRight;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.search.SearchPlan;
 import io.taffrail.gateway.search.SearchProgress;
@@ -29,11 +29,12 @@ record FutureEnd(Subscriptions subscriptions, List<Integer> partitions, StopPosi
     }
 
     /** The range of records written since the previous range. Blocks. */
-    Answer<SearchPlan> nextRange(ReadRight right, SearchPlan first, SearchProgress earlier) {
+    CallResult<SearchPlan> nextRange(
+            ReadPermission permission, SearchPlan first, SearchProgress earlier) {
         var from = new StartPosition.At(earlier.next(), true);
         Isolation isolation = first.isolation();
         return subscriptions
-                .partitions(right, partitions)
+                .partitions(permission, partitions)
                 .flatMap(all ->
                         to.resolve(subscriptions, all, isolation)
                                 .flatMap(ends ->

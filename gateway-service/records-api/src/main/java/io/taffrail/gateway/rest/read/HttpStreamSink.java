@@ -9,7 +9,7 @@ import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +21,9 @@ import java.nio.charset.StandardCharsets;
  */
 final class HttpStreamSink implements RecordSink {
 
-    private static final int IDLE_BEATS = 15;
-    private static final byte[] LINE_BEAT = {'\n'};
-    private static final byte[] EVENT_BEAT = ":hb\n\n".getBytes(StandardCharsets.US_ASCII);
+    private static final int HEARTBEAT_SECONDS = 15;
+    private static final byte[] LINE_HEARTBEAT = {'\n'};
+    private static final byte[] EVENT_HEARTBEAT = ":hb\n\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final int WAITING_BYTES_MAX = 64 * 1024;
     private static final int WAITING_BYTES_AT_REST = 1024;
@@ -171,10 +171,10 @@ final class HttpStreamSink implements RecordSink {
     }
 
     @Override
-    public void refused(Rejected rejected) throws IOException {
-        var members = new JsonBytes(128).ascii(",\"error\":");
-        Problem.of(rejected).appendError(members);
-        notice("error", members);
+    public void rejected(Rejection rejected) throws IOException {
+        var fields = new JsonBytes(128).ascii(",\"error\":");
+        Problem.of(rejected).appendError(fields);
+        notice("error", fields);
     }
 
     @Override
@@ -199,24 +199,24 @@ final class HttpStreamSink implements RecordSink {
     @Override
     public void idle() throws IOException {
         idleSeconds++;
-        if (idleSeconds >= IDLE_BEATS) {
+        if (idleSeconds >= HEARTBEAT_SECONDS) {
             idleSeconds = 0;
-            waiting.raw(isEvents ? EVENT_BEAT : LINE_BEAT);
+            waiting.raw(isEvents ? EVENT_HEARTBEAT : LINE_HEARTBEAT);
             flush();
         }
     }
 
     @Override
-    public boolean hasSignsOfLife() {
+    public boolean sendsHeartbeats() {
         return true;
     }
 
-    private void notice(String type, JsonBytes members) throws IOException {
+    private void notice(String type, JsonBytes fields) throws IOException {
         if (isEvents) {
             waiting.ascii("event: ").ascii(type).ascii("\ndata: ");
         }
         waiting.ascii("{\"type\":\"").ascii(type).raw((byte) '"');
-        waiting.raw(members.array(), 0, members.size()).ascii(isEvents ? "}\n\n" : "}\n");
+        waiting.raw(fields.array(), 0, fields.size()).ascii(isEvents ? "}\n\n" : "}\n");
         flush();
     }
 }

@@ -18,7 +18,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -51,14 +51,14 @@ final class OneRecord {
         try (HeldBytes json = memory.hold()) {
             long missingBytes = hold(partition, offset, isolation, encoding, json, false);
             if (missingBytes > 0) {
-                Rejected refusal = json.reserve(missingBytes);
-                if (refusal != null) {
-                    throw new ProblemException(Problem.of(refusal));
+                Rejection rejection = json.reserve(missingBytes);
+                if (rejection != null) {
+                    throw new ProblemException(Problem.of(rejection));
                 }
                 var _ = hold(partition, offset, isolation, encoding, json, true);
             }
             if (json.size() == 0) {
-                throw new ProblemException(Problem.notFound(absence(partition, offset)));
+                throw new ProblemException(Problem.notFound(notFoundMessage(partition, offset)));
             }
             call.response().setStatus(200);
             call.response().setContentType("application/json");
@@ -69,6 +69,7 @@ final class OneRecord {
 
     /**
      * Appends the record to the held bytes, if it exists.
+     *
      * @return the number of bytes that must be reserved first, or 0
      */
     private long hold(
@@ -79,13 +80,13 @@ final class OneRecord {
             HeldBytes held,
             boolean isReserved)
             throws InterruptedException {
-        try (ReservedMemory heap = memory.reading().takeToGoOn(HEAP_BYTES)) {
+        try (ReservedMemory heap = memory.reading().takeInProgress(HEAP_BYTES)) {
             JsonBytes json = find(partition, offset, isolation, encoding, heap);
             if (json == null) {
                 return 0;
             }
             boolean isSmall = json.size() <= HeldBytes.FIRST_BYTES;
-            if (!isSmall && !isReserved && !held.reserveAtOnce(json.size())) {
+            if (!isSmall && !isReserved && !held.tryReserve(json.size())) {
                 return json.size();
             }
             held.append(json.array(), 0, json.size());
@@ -134,7 +135,7 @@ final class OneRecord {
     }
 
     /** Explains why the record does not exist, with the log's offset range. */
-    private String absence(TopicPartition partition, long offset) {
+    private String notFoundMessage(TopicPartition partition, long offset) {
         PartitionReader all = reader.of(Isolation.UNCOMMITTED);
         long start = orProblem(all.offset(partition, PartitionReader.EARLIEST).join());
         long end = orProblem(all.offset(partition, PartitionReader.LATEST).join());
@@ -143,11 +144,11 @@ final class OneRecord {
         if (start == end) {
             return place + of + "the partition is empty, and its next offset is " + end;
         }
-        String bounds = "the log has offsets " + start + " to " + (end - 1);
+        String range = "the log has offsets " + start + " to " + (end - 1);
         boolean isGap = offset >= start && offset < end;
         return place
                 + of
-                + bounds
+                + range
                 + (isGap
                         ? ", and this one was compacted, is a transaction marker, or belongs to an open or aborted"
                                 + " transaction"

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 final class PageWriter {
 
     private final HttpCall call;
-    private final PageForm form;
+    private final PageFormat form;
     private boolean isBegun;
     private boolean hasRecords;
 
@@ -25,7 +25,7 @@ final class PageWriter {
         void writeWithoutLastComma(OutputStream out) throws IOException;
     }
 
-    PageWriter(HttpCall call, PageForm form) {
+    PageWriter(HttpCall call, PageFormat form) {
         this.call = call;
         this.form = form;
     }
@@ -51,7 +51,7 @@ final class PageWriter {
             out.write(',');
         }
         hasRecords = true;
-        call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, size);
+        call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, size);
         records.writeWithoutLastComma(out);
     }
 

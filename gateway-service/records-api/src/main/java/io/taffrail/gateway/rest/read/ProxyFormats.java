@@ -15,7 +15,7 @@ public final class ProxyFormats {
     private static final String SUFFIX = ".v2+json";
 
     /** The formats that a reader can request instead of JSON. */
-    private static final List<DataFormat> OTHERS =
+    private static final List<DataFormat> NON_JSON_FORMATS =
             List.of(
                     DataFormat.PLAIN_BASE64,
                     DataFormat.AVRO,
@@ -65,7 +65,7 @@ public final class ProxyFormats {
 
     /** The format that the client accepts; JSON by default. */
     static DataFormat accepted(HttpCall call) {
-        for (DataFormat format : OTHERS) {
+        for (DataFormat format : NON_JSON_FORMATS) {
             if (call.accepts(PREFIX + nameOf(format))) {
                 return format;
             }

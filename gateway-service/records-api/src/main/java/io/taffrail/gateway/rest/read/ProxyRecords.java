@@ -15,7 +15,7 @@ public final class ProxyRecords {
 
     private ProxyRecords() {}
 
-    /** The records of a page, each followed by a comma; see {@link PageForm.Elements}. */
+    /** The records of a page, each followed by a comma; see {@link PageFormat.Elements}. */
     static void writeBinary(Slice slice, JsonBytes out, Runnable afterEach)
             throws CorruptBatchException {
         FetchedChunk chunk = slice.chunk();

@@ -2,7 +2,7 @@ package io.taffrail.gateway.rest.read;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.cloudevents.StructuredEvent;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
@@ -15,19 +15,19 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.rest.connection.HttpStreams;
-import io.taffrail.gateway.rest.connection.StreamAnswer;
 import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.rest.connection.StreamingResponse;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.stream.RecordShape;
 import io.taffrail.gateway.stream.ResumeToken;
-import io.taffrail.gateway.stream.Shape;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscriptions;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class ReadEndpoint {
     private final Subscriptions subscriptions;
     private final GroupServices groups;
     private final HttpStreams streams;
-    private final Pages pages;
+    private final RecordPages pages;
 
     private final OneRecord oneRecord;
     private final SearchEndpoint searches;
@@ -67,7 +67,7 @@ public final class ReadEndpoint {
         PartitionReader reader = subscriptions.fetches().reader();
         KnownSchemas schemas = subscriptions.fetches().schemas();
         this.pages =
-                new Pages(
+                new RecordPages(
                         subscriptions.statelessReader(),
                         new TimeOrder(reader, schemas, memory),
                         memory);
@@ -121,7 +121,7 @@ public final class ReadEndpoint {
                         SubscribeOptions.BATCH_MAX_DEFAULT,
                         clock.nowMs());
         GroupOptions group = SubscribeQuery.group(call);
-        if (group != null && group.acknowledgesItself()) {
+        if (group != null && group.isManualAck()) {
             throw new ProblemException(
                     Problem.badRequest(
                             "ack=manual is not supported on an HTTP stream, which cannot send acknowledgements: use /topics/"
@@ -129,9 +129,9 @@ public final class ReadEndpoint {
                                     + "/ws, or omit ack"));
         }
         // A group member is assigned its partitions later, but the topics must already exist.
-        orProblem(subscriptions.partitions(options.right(), options.partitions()));
+        orProblem(subscriptions.partitions(options.permission(), options.partitions()));
         ReaderStart start = orProblem(groups.resolve(options, group, Credit.unlimited()));
-        StreamAnswer.send(
+        StreamingResponse.send(
                 call,
                 framing,
                 () -> streams.enter(StreamConnection.isPossible(call)),
@@ -145,32 +145,32 @@ public final class ReadEndpoint {
     }
 
     private void page(HttpCall call, String topics) throws IOException, InterruptedException {
-        Pages.Query query = query(call, topics);
+        RecordPages.Query query = query(call, topics);
         Encoding encoding = SubscribeQuery.encoding(call, Framing.ELEMENT);
         if (SubscribeQuery.isByTime(call)) {
-            pages.sendInTimeOrder(call, query, PageForm.object(encoding));
+            pages.sendInTimeOrder(call, query, PageFormat.object(encoding));
         } else {
-            pages.send(call, query, PageForm.object(encoding));
+            pages.send(call, query, PageFormat.object(encoding));
         }
     }
 
     /** A page in the batch format of CloudEvents, which has no field for the next position. */
     private void eventBatch(HttpCall call, String topics) throws IOException, InterruptedException {
-        refuseOrder(call);
+        rejectOrder(call);
         pages.send(
                 call,
                 query(call, topics),
-                new PageForm(
+                new PageFormat(
                         StructuredEvent.BATCH_MEDIA_TYPE,
                         true,
                         "]\n",
                         false,
-                        PageForm.encoded(Encoding.events(Framing.ELEMENT, Shape.EVENT))));
+                        PageFormat.encoded(Encoding.events(Framing.ELEMENT, RecordShape.EVENT))));
     }
 
-    private Pages.Query query(HttpCall call, String topics) {
+    private RecordPages.Query query(HttpCall call, String topics) {
         ResumeToken positions = positions(call, topics, SubscribeQuery.partitions(call));
-        return new Pages.Query(
+        return new RecordPages.Query(
                 positions,
                 ends(call, positions),
                 limit(call),
@@ -186,8 +186,8 @@ public final class ReadEndpoint {
                 && SubscribeQuery.from(call, "earliest", clock.nowMs()) instanceof StartPosition.At;
     }
 
-    private static void refuseOrder(HttpCall call) {
-        SubscribeQuery.refuse(call, "only JSON pages of records can be ordered", "order");
+    private static void rejectOrder(HttpCall call) {
+        SubscribeQuery.reject(call, "only JSON pages of records can be ordered", "order");
     }
 
     static int limit(HttpCall call) {
@@ -213,7 +213,7 @@ public final class ReadEndpoint {
         if (call.caller().scope() != null) {
             throw new ProblemException(
                     Problem.of(
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                                     "a browser token can only list records: use /topics/"
                                             + topic
@@ -223,8 +223,8 @@ public final class ReadEndpoint {
     }
 
     private void requirePartition(HttpCall call, String topic, int partition) {
-        var right = new ReadRight(call.caller(), List.of(topic), null);
-        orProblem(subscriptions.partitions(right, List.of(partition)));
+        var permission = new ReadPermission(call.caller(), List.of(topic), null);
+        orProblem(subscriptions.partitions(permission, List.of(partition)));
     }
 
     /** Sends the bare array of the REST proxy v2 API. */
@@ -245,10 +245,10 @@ public final class ReadEndpoint {
 
     private void proxyArray(HttpCall call, ResumeToken positions, int waitMs)
             throws IOException, InterruptedException {
-        refuseOrder(call);
+        rejectOrder(call);
         DataFormat format = ProxyFormats.accepted(call);
         var query =
-                new Pages.Query(
+                new RecordPages.Query(
                         positions,
                         ends(call, positions),
                         call.number("limit", LIMIT_MAX, 1, LIMIT_MAX),
@@ -261,20 +261,22 @@ public final class ReadEndpoint {
                 call.accepts("application/vnd.kafka")
                         ? ProxyFormats.mediaType(format)
                         : "application/json";
-        PageForm.Elements elements =
+        PageFormat.Elements elements =
                 format == DataFormat.PLAIN_BASE64
                         ? ProxyRecords::writeBinary
-                        : PageForm.encoded(
+                        : PageFormat.encoded(
                                 format.needsSchema()
                                         ? new Encoding(format, format, Framing.ELEMENT)
                                         : SubscribeQuery.encoding(call, Framing.ELEMENT));
-        pages.send(call, query, new PageForm(mediaType, true, "]", true, elements));
+        pages.send(call, query, new PageFormat(mediaType, true, "]", true, elements));
     }
 
     private ResumeToken positions(HttpCall call, String topics, List<Integer> partitions) {
         StartPosition from = SubscribeQuery.from(call, "earliest", clock.nowMs());
         List<TopicPartition> found =
-                orProblem(subscriptions.partitions(SubscribeQuery.right(call, topics), partitions));
+                orProblem(
+                        subscriptions.partitions(
+                                SubscribeQuery.permission(call, topics), partitions));
         if (from instanceof StartPosition.Latest && SubscribeQuery.isFromCommitted(call)) {
             from =
                     new StartPosition.At(

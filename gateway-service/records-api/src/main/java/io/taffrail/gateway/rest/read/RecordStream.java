@@ -3,7 +3,7 @@ package io.taffrail.gateway.rest.read;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.consume.ReaderStart;
-import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.rest.connection.StreamConnection;
 import io.taffrail.gateway.stream.SubscribeOptions;
@@ -100,7 +100,7 @@ final class RecordStream implements StreamConnection.Body {
                         && !runner.isComplete();
         return isCutShort
                 ? CompletableFuture.failedFuture(
-                        new IncompleteAnswer("the stream ended before its limit"))
+                        new IncompleteResponseException("the stream ended before its limit"))
                 : CompletableFuture.completedFuture(null);
     }
 

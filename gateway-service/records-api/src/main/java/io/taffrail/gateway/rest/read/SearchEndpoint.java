@@ -2,7 +2,7 @@ package io.taffrail.gateway.rest.read;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.filter.Condition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -12,8 +12,8 @@ import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.rest.connection.HttpStreams;
-import io.taffrail.gateway.rest.connection.StreamAnswer;
 import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.rest.connection.StreamingResponse;
 import io.taffrail.gateway.search.KeyPartitions;
 import io.taffrail.gateway.search.Search;
 import io.taffrail.gateway.search.SearchPlan;
@@ -26,7 +26,7 @@ import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StopPosition;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.stream.TablePart;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public final class SearchEndpoint {
     }
 
     void page(HttpCall call, String topics, int limit) throws IOException, InterruptedException {
-        SubscribeQuery.refuse(call, "a search does not wait for new records", "wait");
+        SubscribeQuery.reject(call, "a search does not wait for new records", "wait");
         long bytesMax = call.longNumber("max_bytes", BYTES_MAX, 1, BYTES_MAX);
         sendPage(call, plan(call, topics, limit, bytesMax));
     }
@@ -90,12 +90,12 @@ public final class SearchEndpoint {
                                     + " text/event-stream"));
         }
         Encoding encoding = SubscribeQuery.encoding(call, Framing.ELEMENT);
-        try (Searches.Place _ = enter();
+        try (Searches.Permit _ = enter();
                 HeldBytes held = services.memory().hold();
                 Search search = services.searches().begin(plan)) {
             var found =
                     new FoundRecords(plan.from(), encoding, services.searches().schemas(), held);
-            sendPage(call, search, found, new PageWriter(call, PageForm.object(encoding)));
+            sendPage(call, search, found, new PageWriter(call, PageFormat.object(encoding)));
         }
     }
 
@@ -104,13 +104,13 @@ public final class SearchEndpoint {
      */
     private void sendPage(HttpCall call, Search search, FoundRecords found, PageWriter page)
             throws IOException, InterruptedException {
-        HttpCall.streams(call.response());
+        HttpCall.disableProxyBuffering(call.response());
         PageWriter.Records records = out -> found.writeTo(out, 1);
         Clock clock = services.clock();
         long startMs = clock.nowMs();
         long writtenMs = startMs;
         while (!search.isEnded() && clock.nowMs() - startMs < PAGE_MS_MAX) {
-            Rejected failure = search.step(found);
+            Rejection failure = search.step(found);
             if (failure != null && search.hasBegun()) {
                 // The page ends early. The next one starts here, and reports the failure.
                 break;
@@ -118,13 +118,13 @@ public final class SearchEndpoint {
             orProblem(failure);
             if (found.isFull()
                     || (search.hasBegun() && clock.nowMs() - writtenMs >= SILENT_MS_MAX)) {
-                search.letGo();
+                search.releaseMemory();
                 page.writePart(found.size(), records);
                 call.response().flushBuffer();
                 writtenMs = clock.nowMs();
             }
         }
-        search.letGo();
+        search.releaseMemory();
         SearchProgress progress = search.progress();
         var fields = progress.writeTo(new JsonBytes(256).ascii(",\"searched\":{"));
         String reason = search.isLimited() ? "limit" : search.isAtEnd() ? "end" : "time";
@@ -160,12 +160,12 @@ public final class SearchEndpoint {
         var stream =
                 new SearchStream(
                         services,
-                        SubscribeQuery.right(call, topics),
+                        SubscribeQuery.permission(call, topics),
                         plan,
                         encoding,
                         end,
                         streams.spool());
-        StreamAnswer.send(call, framing, () -> enterStream(call, stream), stream);
+        StreamingResponse.send(call, framing, () -> enterStream(call, stream), stream);
     }
 
     /**
@@ -205,13 +205,13 @@ public final class SearchEndpoint {
         return new SearchPlan(positions, Map.of(), filter, limit, BYTES_MAX, isolation, tables);
     }
 
-    private HttpStreams.Room enterStream(HttpCall call, SearchStream body) {
-        HttpStreams.Room stream = streams.enter(StreamConnection.isPossible(call));
+    private HttpStreams.Slot enterStream(HttpCall call, SearchStream body) {
+        HttpStreams.Slot stream = streams.enter(StreamConnection.isPossible(call));
         if (!isSearch(call)) {
             return stream;
         }
         try {
-            Searches.Place search = enter();
+            Searches.Permit search = enter();
             body.releaseWhenStalled(search);
             return () -> {
                 search.close();
@@ -224,14 +224,14 @@ public final class SearchEndpoint {
     }
 
     private SearchPlan plan(HttpCall call, String topics, long limit, long bytesMax) {
-        SubscribeQuery.refuse(
+        SubscribeQuery.reject(
                 call,
                 "searches and reads with to= do not support groups or consumer options",
                 "group",
                 "ack",
                 "on_slow",
                 "on_reset");
-        SubscribeQuery.refuse(
+        SubscribeQuery.reject(
                 call, "a search returns records in the order in which it finds them", "order");
         RecordFilter filter = filter(call);
         List<TopicPartition> partitions = partitions(call, topics, filter);
@@ -262,15 +262,15 @@ public final class SearchEndpoint {
      * specifies partitions.
      */
     private List<TopicPartition> partitions(HttpCall call, String topics, RecordFilter filter) {
-        ReadRight right = SubscribeQuery.right(call, topics);
+        ReadPermission permission = SubscribeQuery.permission(call, topics);
         List<TopicPartition> all =
-                orProblem(subscriptions.partitions(right, SubscribeQuery.partitions(call)));
+                orProblem(subscriptions.partitions(permission, SubscribeQuery.partitions(call)));
         String key = isSearch(call) && call.query("partition") == null ? key(filter) : null;
         if (key == null) {
             return all;
         }
         List<TopicPartition> ofKey = new ArrayList<>();
-        for (String name : right.topics()) {
+        for (String name : permission.topics()) {
             TopicImage topic = subscriptions.image().topic(name);
             if (topic != null) {
                 keys.of(topic, key).forEach(number -> ofKey.add(new TopicPartition(name, number)));
@@ -288,15 +288,15 @@ public final class SearchEndpoint {
         return key.orElse(null);
     }
 
-    private Searches.Place enter() {
-        Searches.Place place = services.searches().enter();
-        if (place == null) {
+    private Searches.Permit enter() {
+        Searches.Permit permit = services.searches().tryAcquire();
+        if (permit == null) {
             throw new ProblemException(
                     Problem.overloaded(
                             "the limit of "
                                     + Searches.COUNT_MAX
                                     + " concurrent searches is reached: retry when one has finished"));
         }
-        return place;
+        return permit;
     }
 }

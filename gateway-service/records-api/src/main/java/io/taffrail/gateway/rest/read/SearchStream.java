@@ -1,11 +1,11 @@
 package io.taffrail.gateway.rest.read;
 
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.consume.OpenStreams;
-import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.Spool;
@@ -16,7 +16,7 @@ import io.taffrail.gateway.search.SearchProgress;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
@@ -40,12 +40,12 @@ public final class SearchStream implements StreamConnection.Body {
     private static final int RECORDS_WAIT_BYTES = 64 * 1024;
 
     private final Services services;
-    private final ReadRight right;
+    private final ReadPermission permission;
     private final SearchPlan plan;
     private final Encoding encoding;
     private final boolean isEvents;
     private final Spool spool;
-    private volatile Searches.Place slot = () -> {};
+    private volatile Searches.Permit slot = () -> {};
     private volatile boolean isStopped;
 
     // Owned by the thread of the stream.
@@ -66,7 +66,7 @@ public final class SearchStream implements StreamConnection.Body {
      */
     SearchStream(
             Services services,
-            ReadRight right,
+            ReadPermission permission,
             SearchPlan plan,
             Encoding encoding,
             @Nullable FutureEnd futureEnd,
@@ -75,7 +75,7 @@ public final class SearchStream implements StreamConnection.Body {
         this.futureEnd = futureEnd;
         this.earlier = new SearchProgress(0, 0, 0, 0, plan.from());
         this.services = services;
-        this.right = right;
+        this.permission = permission;
         this.plan = plan;
         this.encoding = encoding;
         this.isEvents = encoding.framing() == Framing.EVENT;
@@ -110,7 +110,7 @@ public final class SearchStream implements StreamConnection.Body {
     }
 
     /** A search for a stalled client uses almost no CPU, and must not block other searches. */
-    void releaseWhenStalled(Searches.Place held) {
+    void releaseWhenStalled(Searches.Permit held) {
         slot = held;
     }
 
@@ -130,8 +130,8 @@ public final class SearchStream implements StreamConnection.Body {
             if (isEvents) {
                 found.raw().raw(RecordStream.RECONNECT);
             }
-            Rejected refusal = send(plan, found, out);
-            while (refusal == null && !isStopped && !isLimited() && futureEnd != null) {
+            Rejection rejection = send(plan, found, out);
+            while (rejection == null && !isStopped && !isLimited() && futureEnd != null) {
                 FutureEnd end = futureEnd;
                 if (!isEvents) {
                     found.raw().raw((byte) ' ');
@@ -141,14 +141,14 @@ public final class SearchStream implements StreamConnection.Body {
                 if (end.isReached(services.clock().nowMs())) {
                     futureEnd = null;
                 }
-                refusal =
-                        switch (end.nextRange(right, plan, earlier)) {
-                            case Answer.Given<SearchPlan>(SearchPlan range) ->
+                rejection =
+                        switch (end.nextRange(permission, plan, earlier)) {
+                            case CallResult.Success<SearchPlan>(SearchPlan range) ->
                                     send(range, found, out);
-                            case Answer.Refused<SearchPlan>(Rejected why) -> why;
+                            case CallResult.Failure<SearchPlan>(Rejection why) -> why;
                         };
             }
-            finish(refusal, found, out);
+            finish(rejection, found, out);
         }
     }
 
@@ -157,66 +157,66 @@ public final class SearchStream implements StreamConnection.Body {
     }
 
     /** Returns why the range could not be read to its end, or null. */
-    private @Nullable Rejected send(SearchPlan range, FoundRecords found, OutputStream out)
+    private @Nullable Rejection send(SearchPlan range, FoundRecords found, OutputStream out)
             throws IOException, InterruptedException {
         try (Search search = services.searches().begin(range)) {
             if (isEvents) {
-                tell(found, search);
+                reportProgress(found, search);
             }
             write(out, found);
-            long toldMs = services.clock().nowMs();
-            long writtenMs = toldMs;
-            Rejected refusal = null;
-            while (refusal == null && !isStopped && !search.isEnded()) {
-                refusal = objection(range);
-                if (refusal == null) {
-                    refusal = search.step(found);
+            long reportedMs = services.clock().nowMs();
+            long writtenMs = reportedMs;
+            Rejection rejection = null;
+            while (rejection == null && !isStopped && !search.isEnded()) {
+                rejection = rejection(range);
+                if (rejection == null) {
+                    rejection = search.step(found);
                 }
                 long nowMs = services.clock().nowMs();
-                boolean isTold = nowMs - toldMs < PROGRESS_MS;
-                if (!isTold && !search.isEnded()) {
-                    tell(found, search);
-                    toldMs = nowMs;
+                boolean isReported = nowMs - reportedMs < PROGRESS_MS;
+                if (!isReported && !search.isEnded()) {
+                    reportProgress(found, search);
+                    reportedMs = nowMs;
                 }
                 boolean isWaiting = found.size() > 0 && nowMs - writtenMs >= RECORDS_WAIT_MS;
                 if (isWaiting || found.isFull() || found.size() >= RECORDS_WAIT_BYTES) {
-                    search.letGo();
+                    search.releaseMemory();
                     write(out, found);
                     writtenMs = services.clock().nowMs();
                 }
             }
             earlier = earlier.plus(search.progress());
-            return refusal;
+            return rejection;
         }
     }
 
     /** Fetches use topic names, and a topic may have been recreated while a write was blocked. */
-    private @Nullable Rejected objection(SearchPlan range) {
-        Rejected objection = right.objection();
-        for (String topic : right.topics()) {
-            if (objection == null) {
-                objection = range.from().objection(topic, services.image().get());
+    private @Nullable Rejection rejection(SearchPlan range) {
+        Rejection rejection = permission.rejection();
+        for (String topic : permission.topics()) {
+            if (rejection == null) {
+                rejection = range.from().rejection(topic, services.image().get());
             }
         }
-        return objection;
+        return rejection;
     }
 
-    private void finish(@Nullable Rejected refusal, FoundRecords found, OutputStream out)
+    private void finish(@Nullable Rejection rejection, FoundRecords found, OutputStream out)
             throws IOException {
         boolean isComplete =
-                refusal == null
+                rejection == null
                         && (isLimited()
                                 || (futureEnd == null && earlier.records() == earlier.total()));
-        if (refusal != null) {
-            error(found.raw(), earlier, refusal);
+        if (rejection != null) {
+            error(found.raw(), earlier, rejection);
         } else if (isEvents && isComplete) {
             event(found.raw(), "done", earlier, isLimited() ? "limit" : "end");
         }
         write(out, found);
         if (!isEvents && !isComplete) {
             // Without the last chunk, the client does not treat the response as complete.
-            throw new IncompleteAnswer(
-                    refusal == null ? "the gateway is shutting down" : refusal.message());
+            throw new IncompleteResponseException(
+                    rejection == null ? "the gateway is shutting down" : rejection.message());
         }
     }
 
@@ -225,7 +225,7 @@ public final class SearchStream implements StreamConnection.Body {
         out.flush();
     }
 
-    private void tell(FoundRecords found, Search search) {
+    private void reportProgress(FoundRecords found, Search search) {
         if (isEvents) {
             event(found.raw(), "progress", earlier.plus(search.progress()), null);
         } else {
@@ -233,9 +233,9 @@ public final class SearchStream implements StreamConnection.Body {
         }
     }
 
-    private void error(JsonBytes out, SearchProgress progress, Rejected refusal) {
+    private void error(JsonBytes out, SearchProgress progress, Rejection rejection) {
         out.ascii(isEvents ? "event: error\ndata: " : "").ascii("{\"type\":\"error\",\"error\":");
-        Problem.of(refusal).appendError(out);
+        Problem.of(rejection).appendError(out);
         out.ascii(",\"next\":").string(progress.next().toString());
         out.ascii(isEvents ? "}\n\n" : "}\n");
     }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.rest.read;
 
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -12,7 +12,7 @@ import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.OnSlow;
 import io.taffrail.gateway.stream.RecordFilter;
-import io.taffrail.gateway.stream.Shape;
+import io.taffrail.gateway.stream.RecordShape;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.StopPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
@@ -39,9 +39,9 @@ public final class SubscribeQuery {
      */
     public static SubscribeOptions parse(
             HttpCall call, String topics, Framing framing, String from, int batchMax, long nowMs) {
-        refuse(call, "only JSON pages of records can be ordered", "order");
+        reject(call, "only JSON pages of records can be ordered", "order");
         return new SubscribeOptions(
-                right(call, topics),
+                permission(call, topics),
                 partitions(call),
                 from(call, from, nowMs),
                 encoding(call, framing),
@@ -89,11 +89,12 @@ public final class SubscribeQuery {
     /**
      * The caller's permission to read the topics, as a member of the group if the query specifies
      * one.
+     *
      * @param topics a comma-separated list
      */
-    static ReadRight right(HttpCall call, String topics) {
+    static ReadPermission permission(HttpCall call, String topics) {
         String group = call.query("group", "");
-        return new ReadRight(
+        return new ReadPermission(
                 call.caller(),
                 Arrays.stream(topics.split(",", -1)).distinct().toList(),
                 group.isEmpty() ? null : group);
@@ -125,7 +126,7 @@ public final class SubscribeQuery {
 
     public static Encoding encoding(HttpCall call, Framing framing) {
         if (isCloudEvents(call)) {
-            return Encoding.events(framing, Shape.ofEvents(framing));
+            return Encoding.events(framing, RecordShape.ofEvents(framing));
         }
         DataFormat key = call.dataFormat("key_format");
         // Write requests use the same parameter name.
@@ -138,7 +139,7 @@ public final class SubscribeQuery {
 
     /** Whether {@code format=cloudevents} requests events instead of records. */
     static boolean isCloudEvents(HttpCall call) {
-        return call.option("format", false, Shape::isCloudEvents, "records or cloudevents");
+        return call.option("format", false, RecordShape::isCloudEvents, "records or cloudevents");
     }
 
     public static List<Integer> partitions(HttpCall call) {
@@ -202,7 +203,7 @@ public final class SubscribeQuery {
     }
 
     /** Rejects parameters that would have no effect. */
-    static void refuse(HttpCall call, String why, String... parameters) {
+    static void reject(HttpCall call, String why, String... parameters) {
         for (String parameter : parameters) {
             if (call.query(parameter) != null) {
                 throw new ProblemException(

@@ -18,7 +18,7 @@ final class TimeMerge {
             new PriorityQueue<>(
                     Comparator.comparingLong(Upcoming::timestamp)
                             .thenComparingInt(Upcoming::partition));
-    private final List<Upcoming> unknown = new ArrayList<>();
+    private final List<Upcoming> unscanned = new ArrayList<>();
     private final List<Upcoming> chosen = new ArrayList<>();
     private long chosenBytes;
 
@@ -54,7 +54,7 @@ final class TimeMerge {
         }
 
         /** Records that the partition has been scanned up to the offset, exclusive. */
-        void lookedUpTo(long offset, boolean isLast) {
+        void scannedUpTo(long offset, boolean isLast) {
             nextOffset = offset;
             isAtEnd = isLast;
         }
@@ -82,27 +82,28 @@ final class TimeMerge {
     }
 
     TimeMerge(List<Upcoming> partitions) {
-        unknown.addAll(partitions);
+        unscanned.addAll(partitions);
     }
 
     /**
      * Returns a partition that must be scanned further before another record can be chosen, or
-     * null. The caller adds records or marks the end, and then calls {@link #giveBack}.
+     * null. The caller adds records or marks the end, and then calls {@link #requeue}.
      */
-    @Nullable Upcoming wanted() {
-        return unknown.isEmpty() ? null : unknown.removeLast();
+    @Nullable Upcoming nextToScan() {
+        return unscanned.isEmpty() ? null : unscanned.removeLast();
     }
 
-    void giveBack(Upcoming partition) {
+    void requeue(Upcoming partition) {
         if (partition.at < partition.count) {
             heads.add(partition);
         } else if (!partition.isAtEnd) {
-            unknown.add(partition);
+            unscanned.add(partition);
         }
     }
 
     /**
      * Chooses the upcoming record with the earliest timestamp.
+     *
      * @return false if there is none
      */
     boolean choose() {
@@ -116,7 +117,7 @@ final class TimeMerge {
             oldest.at = 0;
             oldest.count = 0;
         }
-        giveBack(oldest);
+        requeue(oldest);
         return true;
     }
 

@@ -23,18 +23,18 @@ final class TimeOrder {
 
     private static final int FETCH_BYTES_MAX = 64 * 1024;
     private static final int FETCH_BYTES_MIN = 4 * 1024;
-    private static final int FETCH_BYTES_OF_ALL = 4 * 1024 * 1024;
+    private static final int FETCH_BYTES_TOTAL = 4 * 1024 * 1024;
 
     /** A page ends after this many bytes without a match. */
-    private static final long FRUITLESS_BYTES_MAX = 64L * 1024 * 1024;
+    private static final long UNMATCHED_BYTES_MAX = 64L * 1024 * 1024;
 
     /**
      * The number of records to scan ahead: the total for all partitions, and the minimum per
      * partition.
      */
-    private static final int KNOWN_OF_ALL = 500_000;
+    private static final int LOOKAHEAD_TOTAL = 500_000;
 
-    private static final int KNOWN_MIN = 16;
+    private static final int LOOKAHEAD_MIN = 16;
 
     private final PartitionReader reader;
     private final KnownSchemas schemas;
@@ -50,12 +50,13 @@ final class TimeOrder {
 
     /**
      * The records of a page.
+     *
      * @param order for each record, its index when the records are read partition by partition
      * @param bytes their stored size
      */
     record Selection(int[] order, long bytes, ResumeToken next) {}
 
-    Selection select(Pages.Query query) throws InterruptedException {
+    Selection select(RecordPages.Query query) throws InterruptedException {
         List<TopicPartition> partitions = List.copyOf(query.from().nextOffsets().keySet());
         List<Upcoming> upcoming = new ArrayList<>();
         for (TopicPartition partition : partitions) {
@@ -65,27 +66,27 @@ final class TimeOrder {
         var merge = new TimeMerge(upcoming);
         int fetchBytes =
                 Math.clamp(
-                        FETCH_BYTES_OF_ALL / Math.max(1, partitions.size()),
+                        FETCH_BYTES_TOTAL / Math.max(1, partitions.size()),
                         FETCH_BYTES_MIN,
                         FETCH_BYTES_MAX);
-        int knownMax =
+        int lookaheadMax =
                 Math.min(
                         query.limit(),
-                        Math.max(KNOWN_MIN, KNOWN_OF_ALL / Math.max(1, partitions.size())));
-        long fruitlessBytes = 0;
+                        Math.max(LOOKAHEAD_MIN, LOOKAHEAD_TOTAL / Math.max(1, partitions.size())));
+        long unmatchedBytes = 0;
         boolean hasMore = true;
         while (hasMore
                 && merge.chosen().size() < query.limit()
                 && merge.chosenBytes() < query.bytesMax()) {
-            Upcoming wanted = merge.wanted();
+            Upcoming wanted = merge.nextToScan();
             if (wanted == null) {
                 hasMore = merge.choose();
             } else {
                 TopicPartition partition = partitions.get(wanted.partition());
-                long bytes = look(query, partition, wanted, fetchBytes, knownMax);
-                fruitlessBytes += wanted.count() == 0 ? bytes : 0;
-                hasMore = fruitlessBytes < FRUITLESS_BYTES_MAX;
-                merge.giveBack(wanted);
+                long bytes = scan(query, partition, wanted, fetchBytes, lookaheadMax);
+                unmatchedBytes += wanted.count() == 0 ? bytes : 0;
+                hasMore = unmatchedBytes < UNMATCHED_BYTES_MAX;
+                merge.requeue(wanted);
             }
         }
         Map<TopicPartition, Long> next = new HashMap<>();
@@ -107,23 +108,25 @@ final class TimeOrder {
 
     /**
      * Scans the offsets and timestamps of the next records.
+     *
      * @return the number of bytes fetched
      */
-    private long look(
-            Pages.Query query,
+    private long scan(
+            RecordPages.Query query,
             TopicPartition partition,
             Upcoming upcoming,
             int fetchBytes,
-            int knownMax)
+            int lookaheadMax)
             throws InterruptedException {
         long from = upcoming.nextOffset();
         long end = query.ends().getOrDefault(partition, Long.MAX_VALUE);
         if (from >= end) {
-            upcoming.lookedUpTo(from, true);
+            upcoming.scannedUpTo(from, true);
             return 0;
         }
         try (ReservedMemory heap =
-                memory.reading().takeToGoOn(Pages.HEAP_PER_FETCHED_BYTE * (long) fetchBytes)) {
+                memory.reading()
+                        .takeInProgress(RecordPages.HEAP_PER_FETCHED_BYTE * (long) fetchBytes)) {
             FetchedChunk chunk =
                     orProblem(
                                     new ChunkReader(reader.of(query.isolation()), schemas)
@@ -133,7 +136,7 @@ final class TimeOrder {
                                                     cursor -> cursor.next(fetchBytes)))
                             .orElse(null);
             if (chunk == null) {
-                upcoming.lookedUpTo(from, true);
+                upcoming.scannedUpTo(from, true);
                 return 0;
             }
 
@@ -145,19 +148,19 @@ final class TimeOrder {
             chunk.walk(
                     passing,
                     (_, record) -> {
-                        if (record.offset() < end && upcoming.count() < knownMax) {
+                        if (record.offset() < end && upcoming.count() < lookaheadMax) {
                             int size =
                                     Math.max(0, record.keyLength())
                                             + Math.max(0, record.valueLength());
                             // Headers may be most of a record.
                             size = record.headerCount() == 0 ? size : record.recordBytes();
                             upcoming.add(record.offset(), record.timestamp(), size);
-                            upcoming.lookedUpTo(record.offset() + 1, false);
+                            upcoming.scannedUpTo(record.offset() + 1, false);
                         }
                     });
-            if (upcoming.count() < knownMax) {
+            if (upcoming.count() < lookaheadMax) {
                 boolean isLast = chunk.nextOffset() >= end;
-                upcoming.lookedUpTo(Math.min(chunk.nextOffset(), end), isLast);
+                upcoming.scannedUpTo(Math.min(chunk.nextOffset(), end), isLast);
             }
             return chunk.weightBytes();
         } catch (CorruptBatchException e) {

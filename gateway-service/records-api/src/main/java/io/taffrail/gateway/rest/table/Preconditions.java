@@ -5,8 +5,8 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.table.ConditionalWrite;
 import io.taffrail.gateway.table.RecordTag;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
@@ -64,39 +64,41 @@ record Preconditions(List<String> match, List<String> noneMatch) {
 
     /**
      * Whether a write may replace the current record. The tag of either representation matches it.
-     * @param present null if the key has no record
+     *
+     * @param current null if the key has no record
      */
-    boolean allowWrite(@Nullable RecordTag present) {
-        if (present == null) {
+    boolean allowWrite(@Nullable RecordTag current) {
+        if (current == null) {
             return match.isEmpty();
         }
-        return isMatch(present)
-                && !isKnown(present, present.ofRecord())
-                && !isKnown(present, present.ofValue());
+        return isMatch(current)
+                && !isListedInNoneMatch(current, current.ofRecord())
+                && !isListedInNoneMatch(current, current.ofValue());
     }
 
     /**
      * Whether {@code If-Match} is satisfied. It uses strong comparison, so a weak tag never
      * matches.
      */
-    boolean isMatch(RecordTag present) {
+    boolean isMatch(RecordTag current) {
         return match.isEmpty()
-                || Stream.of(ANY, present.ofRecord(), present.ofValue(), present.withoutTopic())
+                || Stream.of(ANY, current.ofRecord(), current.ofValue(), current.withoutTopic())
                         .anyMatch(match::contains);
     }
 
     /**
      * Whether {@code If-None-Match} matches the representation with that tag, by weak comparison.
      */
-    boolean isKnown(RecordTag present, String tag) {
+    boolean isListedInNoneMatch(RecordTag current, String tag) {
         return noneMatch.contains(ANY)
-                || Stream.of(tag, present.withoutTopic())
+                || Stream.of(tag, current.withoutTopic())
                         .anyMatch(each ->
                                 noneMatch.contains(each) || noneMatch.contains(WEAK + each));
     }
 
     /**
      * The 412 error for a key.
+     *
      * @param tag the current record's tag, or null if there is no record
      */
     ProblemException failure(HttpCall call, String key, @Nullable String tag) {
@@ -130,7 +132,7 @@ record Preconditions(List<String> match, List<String> noneMatch) {
                 true);
     }
 
-    static Problem problem(Rejected rejected) {
+    static Problem problem(Rejection rejected) {
         return rejected.reason() == ErrorCode.UNSUPPORTED_VERSION
                 ? new Problem(
                         501, 501, "not-implemented", "Not implemented", rejected.message(), false)

@@ -2,7 +2,7 @@ package io.taffrail.gateway.rest.table;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -22,7 +22,7 @@ import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.TableRecord;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,8 +68,8 @@ public final class TableEndpoint {
     }
 
     private List<TopicPartition> partitions(HttpCall call, String topic, List<Integer> wanted) {
-        var right = new ReadRight(call.caller(), List.of(topic), null);
-        return orProblem(subscriptions.partitions(right, wanted));
+        var permission = new ReadPermission(call.caller(), List.of(topic), null);
+        return orProblem(subscriptions.partitions(permission, wanted));
     }
 
     /** Sends the record of one key as JSON, or its raw value. */
@@ -77,18 +77,18 @@ public final class TableEndpoint {
             throws IOException, InterruptedException {
         List<TopicPartition> partitions = partitions(call, topic, List.of());
         TableKeys key = TableKeys.of(call, topic, keyText, schemas);
-        Rejected objection = call.caller().objectionToKey(key.plain());
-        if (objection != null) {
-            throw new ProblemException(Problem.of(objection));
+        Rejection rejection = call.caller().rejectionOfKey(key.plain());
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
         }
         Preconditions conditions = Preconditions.of(call);
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
-        try (ReservedMemory heap = memory.reading().takeToGoOn(FETCH_BYTES)) {
+        try (ReservedMemory heap = memory.reading().takeInProgress(FETCH_BYTES)) {
             TableRecord latest =
                     orProblem(key.find(reader.of(SubscribeQuery.isolation(call)), partitions))
                             .latest();
             if (latest == null) {
-                throw new ProblemException(key.absence(topic));
+                throw new ProblemException(key.notFound(topic));
             }
             heap.adjust(HEAP_PER_FETCHED_BYTE * (long) latest.chunk().weightBytes());
             String tag = call.accepts(BYTES) ? latest.tag().ofValue() : latest.tag().ofRecord();
@@ -98,7 +98,7 @@ public final class TableEndpoint {
             call.response().setHeader("ETag", tag);
             call.response().setHeader("Cache-Control", "no-cache");
             call.response().setHeader("Vary", "Accept");
-            if (conditions.isKnown(latest.tag(), tag)) {
+            if (conditions.isListedInNoneMatch(latest.tag(), tag)) {
                 call.empty(304);
             } else {
                 send(call, latest, encoding);
@@ -112,8 +112,8 @@ public final class TableEndpoint {
             throws IOException, CorruptBatchException {
         if (call.accepts(BYTES)) {
             byte[] value = value(record);
-            call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, value.length);
-            place(call, record.partition().partition(), record.offset());
+            call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, value.length);
+            setPositionHeaders(call, record.partition().partition(), record.offset());
             call.response().setHeader("Kafka-Timestamp", IsoTime.format(record.timestampMs()));
             // The value may be HTML with a script, which must not run on this origin.
             call.response().setHeader("X-Content-Type-Options", "nosniff");
@@ -122,12 +122,12 @@ public final class TableEndpoint {
         }
         var out = new JsonBytes(1024);
         record.chunk().encode(encoding, 0, 1, out, () -> {});
-        call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, out.size());
+        call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, out.size());
         call.json(200, out.toByteArray());
     }
 
     /** Sets the record's position as headers, for responses whose body does not include it. */
-    static void place(HttpCall call, int partition, long offset) {
+    static void setPositionHeaders(HttpCall call, int partition, long offset) {
         call.response().setHeader("Kafka-Partition", Integer.toString(partition));
         call.response().setHeader("Kafka-Offset", Long.toString(offset));
     }

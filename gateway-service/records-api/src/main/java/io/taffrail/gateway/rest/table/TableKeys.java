@@ -8,7 +8,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.LenientBase64;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.write.ProduceRequest;
 import io.taffrail.gateway.schema.KeyVersions;
@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * The key in a table's path.
+ *
  * @param text the key as written in the path
  * @param plain its bytes, as matched against a token's scope
  * @param stored the keys in the log that it may refer to
@@ -74,7 +75,7 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
     }
 
     /** Looks up the records of the key that the path refers to. Blocks. */
-    Answer<KeyLookup> find(TableReader reader, List<TopicPartition> partitions) {
+    CallResult<KeyLookup> find(TableReader reader, List<TopicPartition> partitions) {
         return reader.find(partitions, stored, Map.of()).join();
     }
 
@@ -87,7 +88,7 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
                 orProblem(reader.superseded(topicId, found, key)).stream());
     }
 
-    Problem absence(String topic) {
+    Problem notFound(String topic) {
         return Problem.notFound(
                 "topic "
                         + topic

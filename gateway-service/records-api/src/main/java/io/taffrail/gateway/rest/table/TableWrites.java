@@ -8,8 +8,8 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.BatchingProducer;
@@ -27,15 +27,15 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.table.ConditionalWrite;
 import io.taffrail.gateway.table.ConditionalWrite.Outcome;
 import io.taffrail.gateway.table.KeyLookup;
-import io.taffrail.gateway.table.OpenTransactions;
+import io.taffrail.gateway.table.OpenTransactionWaiter;
 import io.taffrail.gateway.table.RecordTag;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.TableRecord;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.AppendCondition;
@@ -63,7 +63,7 @@ public final class TableWrites {
     private final WritePipeline pipeline;
     private final IntConsumer recordsIn;
     private final Clock clock;
-    private final OpenTransactions transactions;
+    private final OpenTransactionWaiter transactions;
     private final KnownSchemas schemas;
 
     /**
@@ -76,7 +76,7 @@ public final class TableWrites {
             ConditionalProducer conditional,
             IntConsumer recordsIn,
             Clock clock,
-            OpenTransactions transactions,
+            OpenTransactionWaiter transactions,
             KnownSchemas schemas) {
         this.schemas = schemas;
         this.topics = pipeline.topics();
@@ -113,7 +113,7 @@ public final class TableWrites {
             // The response reveals the current record.
             call.require(Operation.READ, ResourceKind.TOPIC, name);
         }
-        Rejected overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        Rejection overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
         if (overQuota != null) {
             throw new ProblemException(Problem.of(overQuota));
         }
@@ -127,9 +127,9 @@ public final class TableWrites {
         }
         TableKeys key = TableKeys.of(call, name, keyText, schemas);
         // Authorize before the lookup, whose result reveals whether the key exists.
-        Rejected objection = caller.objectionToKey(key.plain());
-        if (objection != null) {
-            throw new ProblemException(Problem.of(objection));
+        Rejection rejection = caller.rejectionOfKey(key.plain());
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
         }
         return () ->
                 new Write(call, orProblem(topics.refresh(topic)), form, key, options, conditions);
@@ -192,19 +192,19 @@ public final class TableWrites {
          * @param value null for a tombstone
          */
         void run(byte @Nullable [] value) throws IOException, InterruptedException {
-            RequestKey once = RequestKey.of(call);
-            if (once != null) {
-                runOnce(once, value);
+            RequestKey idempotencyKey = RequestKey.of(call);
+            if (idempotencyKey != null) {
+                runOnce(idempotencyKey, value);
             } else if (conditions.areNone()) {
                 KeyLookup found = find(value);
                 if (value == null && found != null && found.latest() == null) {
                     // Completes an earlier deletion that missed some encodings of the key.
                     writeAll(otherTombstones(found));
-                    throw new ProblemException(key.absence(topic.name()));
+                    throw new ProblemException(key.notFound(topic.name()));
                 }
                 finish(found, value, write(record(found == null ? null : found.latest(), value)));
             } else {
-                runIf(value);
+                runConditionally(value);
             }
         }
 
@@ -212,7 +212,7 @@ public final class TableWrites {
         private @Nullable KeyLookup lookUp(byte @Nullable [] value) {
             KeyLookup found = find(value);
             if (value == null && found != null && found.latest() == null) {
-                throw new ProblemException(key.absence(topic.name()));
+                throw new ProblemException(key.notFound(topic.name()));
             }
             return found;
         }
@@ -239,40 +239,41 @@ public final class TableWrites {
         }
 
         private @Nullable KeyLookup findVisible(byte @Nullable [] value) {
-            boolean mayBeBlind = value != null && !form.keyVersions().areSeveral();
+            boolean mayBeBlind = value != null && !form.keyVersions().hasSeveralEncodings();
             boolean isOptional = mayBeBlind && !key.stored().isAmbiguous();
             if (isOptional && reader.isUnavailable(topic.name()).join()) {
                 return null;
             }
-            Answer<KeyLookup> answer = key.find(reader, partitions);
+            CallResult<KeyLookup> response = key.find(reader, partitions);
             if (mayBeBlind
-                    && answer instanceof Answer.Refused<KeyLookup>(Rejected why)
+                    && response instanceof CallResult.Failure<KeyLookup>(Rejection why)
                     && reader.isUnavailable(topic.name()).join()) {
                 if (isOptional) {
                     return null;
                 }
                 String remedy =
                         ". A PUT needs no table if key_format specifies the key's encoding: string, int, long or base64";
-                answer = Answer.refused(why.reason(), why.message() + remedy);
+                response = CallResult.failure(why.reason(), why.message() + remedy);
             }
-            return orProblem(answer);
+            return orProblem(response);
         }
 
         /**
          * Always responds with 200, because a retry cannot determine whether the first request
          * created the key.
          */
-        private void runOnce(RequestKey once, byte @Nullable [] value)
+        private void runOnce(RequestKey idempotencyKey, byte @Nullable [] value)
                 throws IOException, InterruptedException {
             if (value != null) {
-                once.take(value);
+                idempotencyKey.update(value);
             }
-            Places places =
-                    pipeline.writeOnce(call, once, topic, form.done(), () -> records(value));
+            RecordPositions positions =
+                    pipeline.writeOnce(
+                            call, idempotencyKey, topic, form.encoded(), () -> records(value));
             // Wait so that the next read sees the record, unless another transaction stays open.
-            var partition = new TopicPartition(topic.name(), places.partition(0));
-            var _ = transactions.awaitEnd(partition, places.offset(0)).join();
-            respond(RecordPosition.first(places), 200, value != null);
+            var partition = new TopicPartition(topic.name(), positions.partition(0));
+            var _ = transactions.awaitEnd(partition, positions.offset(0)).join();
+            respond(RecordPosition.first(positions), 200, value != null);
         }
 
         /** The new record, or all tombstones that delete the key. */
@@ -300,14 +301,15 @@ public final class TableWrites {
             }
         }
 
-        private void runIf(byte @Nullable [] value) throws IOException, InterruptedException {
+        private void runConditionally(byte @Nullable [] value)
+                throws IOException, InterruptedException {
             var write =
                     new ConditionalWrite(
                             reader, transactions, partitions, key.stored(), new IfUnchanged(value));
             Outcome outcome =
                     switch (write.run().join()) {
-                        case Answer.Given<Outcome>(Outcome given) -> given;
-                        case Answer.Refused<Outcome>(Rejected why) ->
+                        case CallResult.Success<Outcome>(Outcome given) -> given;
+                        case CallResult.Failure<Outcome>(Rejection why) ->
                                 throw new ProblemException(Preconditions.problem(why));
                     };
             switch (outcome) {
@@ -318,7 +320,7 @@ public final class TableWrites {
                                 new RecordPosition(partition, at.offset(), at.logAppendTimeMs()));
                 case ConditionalWrite.NotAllowed(var latest) ->
                         throw latest == null && conditions.allowWrite(null)
-                                ? new ProblemException(key.absence(topic.name()))
+                                ? new ProblemException(key.notFound(topic.name()))
                                 : conditions.failure(
                                         call,
                                         key.text(),
@@ -351,7 +353,7 @@ public final class TableWrites {
             }
 
             @Override
-            public CompletableFuture<Answer<AppendOutcome>> append(
+            public CompletableFuture<CallResult<AppendOutcome>> append(
                     @Nullable TableRecord latest, AppendCondition condition) {
                 int bytesMax = topics.recordBytesMax(topic.name());
                 return encode(latest, value)
@@ -359,7 +361,7 @@ public final class TableWrites {
                                 conditional.send(
                                         call.caller(),
                                         topic,
-                                        form.done(),
+                                        form.encoded(),
                                         record,
                                         bytesMax,
                                         condition));
@@ -381,7 +383,8 @@ public final class TableWrites {
                     timestampMs);
         }
 
-        private Answer<NewRecord> encode(@Nullable TableRecord latest, byte @Nullable [] value) {
+        private CallResult<NewRecord> encode(
+                @Nullable TableRecord latest, byte @Nullable [] value) {
             NewRecord record = newRecord(value);
             record = latest == null ? record : record.withStoredKey(latest.storedKey());
             // Another encoding of the key would be a different key.
@@ -396,9 +399,9 @@ public final class TableWrites {
             producer.sendOne(
                     call.caller(),
                     topic,
-                    form.done(),
+                    form.encoded(),
                     record,
-                    Acks.ALL,
+                    ProduceAcks.ALL,
                     topics.recordBytesMax(topic.name()),
                     delivery);
             return RecordPosition.await(delivery, record);
@@ -426,7 +429,7 @@ public final class TableWrites {
                 return;
             }
             if (written.offset() >= 0) {
-                TableEndpoint.place(call, written.partition(), written.offset());
+                TableEndpoint.setPositionHeaders(call, written.partition(), written.offset());
             }
             call.empty(204);
         }

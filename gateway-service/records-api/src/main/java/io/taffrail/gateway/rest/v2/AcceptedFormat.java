@@ -19,7 +19,7 @@ final class AcceptedFormat {
 
     /**
      * @throws ProblemException 40601 if Accept lists only other formats, or 406 if it lists no
-     * supported media type
+     *     supported media type
      */
     static String mediaType(HttpCall call, DataFormat format) {
         String ours = ProxyFormats.mediaType(format);

@@ -9,7 +9,7 @@ import io.taffrail.gateway.consume.TopicPattern;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls.Position;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
@@ -24,7 +24,7 @@ import io.taffrail.gateway.tomcat.RequestConnection;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
@@ -95,19 +95,20 @@ final class ConsumerEndpoint {
 
     void records(HttpCall call, PullConsumer consumer) throws IOException, InterruptedException {
         String mediaType = AcceptedFormat.mediaType(call, consumer.options().format());
-        long timeoutMs = bounded(call, "timeout", consumer.options().timeoutMs(), TIMEOUT_MS_MAX);
-        long bytesMax = bounded(call, "max_bytes", BYTES_DEFAULT, BYTES_MAX);
+        long timeoutMs =
+                cappedNumber(call, "timeout", consumer.options().timeoutMs(), TIMEOUT_MS_MAX);
+        long bytesMax = cappedNumber(call, "max_bytes", BYTES_DEFAULT, BYTES_MAX);
         Long retry =
                 call.query("retry") == null
                         ? null
                         : call.longNumber("retry", 1, 1, Long.MAX_VALUE - 1);
-        Rejected tooSoon = call.caller().overQuota(QuotaKey.CONSUMER_BYTE_RATE);
-        if (tooSoon != null) {
-            throw new ProblemException(Problem.of(tooSoon));
+        Rejection overQuota = call.caller().overQuota(QuotaKey.CONSUMER_BYTE_RATE);
+        if (overQuota != null) {
+            throw new ProblemException(Problem.of(overQuota));
         }
         try (PullBatch batch =
                 consumer.poll(timeoutMs, bytesMax, retry, RequestConnection::isClosed)) {
-            call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, batch.sizeBytes());
+            call.caller().recordUsage(QuotaKey.CONSUMER_BYTE_RATE, batch.sizeBytes());
             var response = call.response();
             response.setStatus(200);
             response.setContentType(mediaType);
@@ -128,7 +129,7 @@ final class ConsumerEndpoint {
      * Parses a non-negative number and caps it at the maximum, as the REST proxies do. -1 selects
      * the default.
      */
-    private static long bounded(HttpCall call, String name, long otherwise, long max) {
+    private static long cappedNumber(HttpCall call, String name, long otherwise, long max) {
         long number = call.longNumber(name, otherwise, -1, Long.MAX_VALUE);
         return number < 0 ? otherwise : Math.min(number, max);
     }
@@ -176,7 +177,10 @@ final class ConsumerEndpoint {
             if (position != null) {
                 offsets.add(
                         new Stored(
-                                key.topic(), key.partition(), position.offset(), position.note()));
+                                key.topic(),
+                                key.partition(),
+                                position.offset(),
+                                position.metadata()));
             }
         }
         send(call, Map.of("offsets", offsets));
@@ -194,7 +198,7 @@ final class ConsumerEndpoint {
         requireKnown(call, times.keySet());
         PartitionReader reader = subscriptions.fetches().reader(consumer.options().isolation());
         times.forEach((partition, timeMs) ->
-                positions.put(partition, given(reader.offset(partition, timeMs).join())));
+                positions.put(partition, orThrow(reader.offset(partition, timeMs).join())));
         consumer.seek(positions, consumer.options().timeoutMs());
         call.empty(204);
     }
@@ -213,7 +217,7 @@ final class ConsumerEndpoint {
             throws InterruptedException {
         requireKnown(call, partitions);
         Map<TopicPartition, Long> positions =
-                given(
+                orThrow(
                         subscriptions.positions(
                                 new ArrayList<>(partitions), to, consumer.options().isolation()));
         consumer.seek(positions, consumer.options().timeoutMs());
@@ -225,7 +229,7 @@ final class ConsumerEndpoint {
                 .map(TopicPartition::topic)
                 .distinct()
                 .forEach(topic -> call.require(Operation.READ, ResourceKind.TOPIC, topic));
-        MetadataImage image = given(subscriptions.known());
+        MetadataImage image = orThrow(subscriptions.known());
         for (TopicPartition partition : partitions) {
             TopicImage topic = image.topic(partition.topic());
             if (topic == null) {
@@ -245,11 +249,11 @@ final class ConsumerEndpoint {
         }
     }
 
-    private static <T> T given(Answer<T> answer) {
-        return switch (answer) {
-            case Answer.Given<T> given -> given.value();
-            case Answer.Refused<T> refused ->
-                    throw new ProblemException(PullProblems.of(refused.rejected()));
+    private static <T> T orThrow(CallResult<T> response) {
+        return switch (response) {
+            case CallResult.Success<T> given -> given.value();
+            case CallResult.Failure<T> rejected ->
+                    throw new ProblemException(PullProblems.of(rejected.rejected()));
         };
     }
 

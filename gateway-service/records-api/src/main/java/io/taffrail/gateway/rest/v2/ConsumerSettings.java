@@ -46,12 +46,12 @@ record ConsumerSettings(
         return new PullOptions(
                 format(requireNonNullElse(format, "binary")),
                 reset(requireNonNullElse(reset, "latest")),
-                commitsItself(),
+                isAutoCommit(),
                 // A poll waits for at least one record until it times out.
-                Math.max(1, bounded("fetch.min.bytes", fetchBytesMin, 1, 0, BYTES_MIN_MAX)),
+                Math.max(1, numberInRange("fetch.min.bytes", fetchBytesMin, 1, 0, BYTES_MIN_MAX)),
                 Math.min(
                         ConsumerEndpoint.TIMEOUT_MS_MAX,
-                        bounded(
+                        numberInRange(
                                 "consumer.request.timeout.ms",
                                 timeoutMs,
                                 TIMEOUT_MS_DEFAULT,
@@ -92,7 +92,7 @@ record ConsumerSettings(
         };
     }
 
-    private boolean commitsItself() {
+    private boolean isAutoCommit() {
         String setting = autoCommit == null ? "enable.auto.commit" : "auto.commit.enable";
         String value =
                 autoCommit == null ? requireNonNullElse(strimziAutoCommit, "true") : autoCommit;
@@ -116,7 +116,7 @@ record ConsumerSettings(
     }
 
     /** Parses a number within a range. -1 selects the default. */
-    private static int bounded(
+    private static int numberInRange(
             String name, @Nullable String text, int otherwise, int min, int max) {
         if (text == null || text.equals("-1")) {
             return otherwise;

@@ -5,7 +5,7 @@ import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.PullConsumer;
 import io.taffrail.gateway.consume.PullConsumers;
-import io.taffrail.gateway.consume.PullRefused;
+import io.taffrail.gateway.consume.PullRejectedException;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -93,7 +93,7 @@ public final class ConsumersServlet extends RouteServlet {
             String name = path.get("instance");
             try (Body body = bodies.readRawControl(call.request())) {
                 if (consumers.has(path.group(), name)
-                        || !peers.pass(call, body.bytes(), path.group(), name)) {
+                        || !peers.forward(call, body.bytes(), path.group(), name)) {
                     local.handle(call, path, body.bytes());
                 }
             }
@@ -108,8 +108,8 @@ public final class ConsumersServlet extends RouteServlet {
             }
             try {
                 handler.handle(call, path);
-            } catch (PullRefused e) {
-                if (e.reason() == PullRefused.Reason.UNKNOWN_INSTANCE) {
+            } catch (PullRejectedException e) {
+                if (e.reason() == PullRejectedException.Reason.UNKNOWN_INSTANCE) {
                     call.response().setHeader(PeerGateways.NOT_HERE, "1");
                 }
                 throw new ProblemException(PullProblems.of(e));
@@ -124,11 +124,11 @@ public final class ConsumersServlet extends RouteServlet {
         }
         String name = settings.instanceName();
         var options = settings.options();
-        if (name != null && !consumers.has(group, name) && peers.have(call, group, name)) {
+        if (name != null && !consumers.has(group, name) && peers.hasConsumer(call, group, name)) {
             throw PullConsumers.exists(group, name);
         }
-        PullConsumer made = consumers.create(call.caller(), group, name, options);
-        ConsumerEndpoint.send(call, new Created(made.name(), address(call, made)));
+        PullConsumer created = consumers.create(call.caller(), group, name, options);
+        ConsumerEndpoint.send(call, new Created(created.name(), address(call, created)));
     }
 
     private record Created(

@@ -35,13 +35,13 @@ final class PeerGateways {
      */
     static final String NOT_HERE = "Taffrail-Consumer-Elsewhere";
 
-    private static final Duration PROMPT = Duration.ofSeconds(15);
-    private static final Duration POLL =
-            Duration.ofMillis(ConsumerEndpoint.TIMEOUT_MS_MAX).plus(PROMPT);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL_TIMEOUT =
+            Duration.ofMillis(ConsumerEndpoint.TIMEOUT_MS_MAX).plus(REQUEST_TIMEOUT);
     private static final long DISCONNECT_CHECK_MS = 50;
     private static final int REMEMBERED_MAX = 10_000;
     private static final List<String> REQUEST_HEADERS = List.of("Accept", "Content-Type");
-    private static final List<String> ANSWER_HEADERS =
+    private static final List<String> RESPONSE_HEADERS =
             List.of(
                     "Content-Type",
                     "Cache-Control",
@@ -53,7 +53,7 @@ final class PeerGateways {
     private final PeerClient client;
 
     /** The last known gateway of each consumer, which is tried first. */
-    private final ConcurrentHashMap<List<String>, Integer> places = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<List<String>, Integer> lastGateways = new ConcurrentHashMap<>();
 
     PeerGateways(Supplier<MetadataImage> image, PeerClient client) {
         this.image = image;
@@ -62,10 +62,11 @@ final class PeerGateways {
 
     /**
      * Relays the response of the gateway that hosts the consumer.
+     *
      * @return false if no gateway hosts it, so that this gateway must respond
      * @throws ProblemException if a gateway that may host it is unreachable
      */
-    boolean pass(HttpCall call, byte[] body, String group, String name)
+    boolean forward(HttpCall call, byte[] body, String group, String name)
             throws IOException, InterruptedException {
         if (PeerClient.isForwarded(call)) {
             return false;
@@ -77,14 +78,14 @@ final class PeerGateways {
         String unreached = null;
         for (NodeImage gateway : others(key)) {
             HttpRequest.Builder request =
-                    client.request(call, gateway, target, isPoll ? POLL : PROMPT);
+                    client.request(call, gateway, target, isPoll ? POLL_TIMEOUT : REQUEST_TIMEOUT);
             PeerClient.copyHeaders(call, REQUEST_HEADERS, request);
             request.method(
                     call.method(),
                     body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-            HttpResponse<InputStream> answer;
+            HttpResponse<InputStream> response;
             try {
-                answer =
+                response =
                         isPoll
                                 ? poll(request.build())
                                 : client.send(request.build(), BodyHandlers.ofInputStream());
@@ -95,24 +96,24 @@ final class PeerGateways {
                 unreached = PeerClient.describe(gateway, e);
                 continue;
             }
-            try (InputStream content = answer.body()) {
-                if (answer.headers().firstValue(NOT_HERE).isPresent()) {
-                    places.remove(key, gateway.id());
+            try (InputStream content = response.body()) {
+                if (response.headers().firstValue(NOT_HERE).isPresent()) {
+                    lastGateways.remove(key, gateway.id());
                     continue;
                 }
                 remember(key, gateway);
-                relay(call, answer, content);
+                relay(call, response, content);
                 return true;
             } catch (IOException e) {
                 if (call.response().isCommitted()) {
                     throw e;
                 }
                 call.response().reset();
-                throw away(name, "gateway " + gateway.id() + " aborted its response");
+                throw unreachable(name, "gateway " + gateway.id() + " aborted its response");
             }
         }
         if (unreached != null) {
-            throw away(name, unreached);
+            throw unreachable(name, unreached);
         }
         return false;
     }
@@ -144,7 +145,7 @@ final class PeerGateways {
         }
     }
 
-    private static ProblemException away(String name, String why) {
+    private static ProblemException unreachable(String name, String why) {
         return new ProblemException(
                 new Problem(
                         503,
@@ -159,23 +160,23 @@ final class PeerGateways {
                         true));
     }
 
-    private static void relay(HttpCall call, HttpResponse<InputStream> answer, InputStream content)
+    private static void relay(HttpCall call, HttpResponse<InputStream> result, InputStream content)
             throws IOException {
         var response = call.response();
-        response.setStatus(answer.statusCode());
-        for (String header : ANSWER_HEADERS) {
-            answer.headers()
+        response.setStatus(result.statusCode());
+        for (String header : RESPONSE_HEADERS) {
+            result.headers()
                     .firstValue(header)
                     .ifPresent(value -> response.setHeader(header, value));
         }
-        answer.headers()
+        result.headers()
                 .firstValueAsLong("Content-Length")
                 .ifPresent(response::setContentLengthLong);
         content.transferTo(response.getOutputStream());
     }
 
     /** Whether a reachable gateway hosts the consumer. */
-    boolean have(HttpCall call, String group, String name) throws InterruptedException {
+    boolean hasConsumer(HttpCall call, String group, String name) throws InterruptedException {
         String target =
                 "/consumers/"
                         + PathSegment.of(group)
@@ -199,7 +200,7 @@ final class PeerGateways {
 
     /** The other active gateways, starting with the consumer's last known gateway. */
     private List<NodeImage> others(List<String> key) {
-        Integer known = places.get(key);
+        Integer known = lastGateways.get(key);
         List<NodeImage> others = new ArrayList<>();
         for (NodeImage gateway : image.get().gateways()) {
             boolean isReachable = client.isPeer(gateway);
@@ -213,9 +214,9 @@ final class PeerGateways {
     }
 
     private void remember(List<String> key, NodeImage gateway) {
-        if (places.size() >= REMEMBERED_MAX) {
-            places.clear();
+        if (lastGateways.size() >= REMEMBERED_MAX) {
+            lastGateways.clear();
         }
-        places.put(key, gateway.id());
+        lastGateways.put(key, gateway.id());
     }
 }

@@ -11,19 +11,19 @@ import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
 import io.taffrail.gateway.rest.read.ProxyFormats;
 import io.taffrail.gateway.rest.write.ArrayRecords;
-import io.taffrail.gateway.rest.write.JsonAnswer;
+import io.taffrail.gateway.rest.write.JsonResponseWriter;
 import io.taffrail.gateway.rest.write.Outcomes;
 import io.taffrail.gateway.rest.write.RecordSource;
 import io.taffrail.gateway.rest.write.RequestKey;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProxyProduce {
 
     private static final String JSON_V2 = "application/vnd.kafka.json.v2+json";
-    private static final String ANSWER_V2 = "application/vnd.kafka.v2+json";
+    private static final String RESPONSE_V2 = "application/vnd.kafka.v2+json";
 
     private final WritePipeline pipeline;
     private final KnownSchemas schemas;
@@ -68,15 +68,15 @@ public final class ProxyProduce {
             var form = new Form(format, ofRecords, partition, nowMs);
             Supplier<RecordSource> records = () -> records(body.bytes(), form, topicName);
             if (key != null) {
-                key.take(body.bytes());
+                key.update(body.bytes());
             }
-            outcomes = pipeline.write(call, key, topic, records, Acks.ALL, !isAsync);
+            outcomes = pipeline.write(call, key, topic, records, ProduceAcks.ALL, !isAsync);
         }
         try (outcomes) {
-            if (isAsync && outcomes.refusedCount() == 0) {
+            if (isAsync && outcomes.rejectedCount() == 0) {
                 call.empty(204);
             } else {
-                answer(call, outcomes, ofRecords);
+                respond(call, outcomes, ofRecords);
             }
         }
     }
@@ -102,21 +102,21 @@ public final class ProxyProduce {
         return topic;
     }
 
-    private static void answer(HttpCall call, Outcomes outcomes, ProxySchemas schemas)
+    private static void respond(HttpCall call, Outcomes outcomes, ProxySchemas schemas)
             throws IOException {
-        var answer = new JsonAnswer(call, 200, ANSWER_V2);
-        JsonBytes out = answer.part();
+        var response = new JsonResponseWriter(call, 200, RESPONSE_V2);
+        JsonBytes out = response.part();
         out.ascii("{\"offsets\":[");
-        outcomes.forEach((index, partition, offset, _, refusal) -> {
+        outcomes.forEach((index, partition, offset, _, rejection) -> {
             if (index > 0) {
                 out.raw((byte) ',');
             }
-            appendOutcome(out, partition, offset, refusal);
-            answer.sendIfFull();
+            appendOutcome(out, partition, offset, rejection);
+            response.sendIfFull();
         });
         out.ascii("],\"key_schema_id\":").ascii(idOf(schemas.keys()));
         out.ascii(",\"value_schema_id\":").ascii(idOf(schemas.values())).raw((byte) '}');
-        answer.end();
+        response.end();
     }
 
     private static String idOf(RequestSchemas.@Nullable Chosen schema) {
@@ -124,13 +124,13 @@ public final class ProxyProduce {
     }
 
     private static void appendOutcome(
-            JsonBytes out, int partition, long offset, @Nullable Rejected refusal) {
-        if (refusal == null) {
+            JsonBytes out, int partition, long offset, @Nullable Rejection rejection) {
+        if (rejection == null) {
             out.ascii("{\"partition\":").number(partition);
             out.ascii(",\"offset\":").number(offset);
             out.ascii(",\"error_code\":null,\"error\":null}");
         } else {
-            Problem problem = Problem.of(refusal);
+            Problem problem = Problem.of(rejection);
             // The topic exists, so the error refers to the partition.
             boolean isPartition = problem.errorCode() == Problem.UNKNOWN_TOPIC;
             out.ascii("{\"partition\":null,\"offset\":null,\"error_code\":");
@@ -146,7 +146,7 @@ public final class ProxyProduce {
         DataFormat format =
                 switch (mediaType) {
                     case "application/json" -> DataFormat.JSON;
-                    case ANSWER_V2 -> DataFormat.PLAIN_BASE64;
+                    case RESPONSE_V2 -> DataFormat.PLAIN_BASE64;
                     default -> ProxyFormats.ofMediaType(mediaType);
                 };
         if (format == null) {
@@ -186,9 +186,9 @@ public final class ProxyProduce {
                     Problem.unprocessable("record " + index + " is not an object"));
         }
         try {
-            var members = new JsonObject(body, at.start(), at.end());
+            var fields = new JsonObject(body, at.start(), at.end());
             NewRecord record =
-                    RecordEnvelope.read(members, form.format(), form.format(), form.nowMs());
+                    RecordEnvelope.read(fields, form.format(), form.format(), form.nowMs());
             record = form.format().needsSchema() ? form.schemas().encode(record, index) : record;
             return form.partition() < 0 ? record : record.withPartition(form.partition());
         } catch (RecordEnvelope.Malformed e) {
@@ -206,10 +206,10 @@ public final class ProxyProduce {
             }
             return null;
         }
-        var members = new JsonObject(body, 0, body.length);
-        while (members.next()) {
-            if (members.name().equals("records") && members.isArray()) {
-                return members.array();
+        var fields = new JsonObject(body, 0, body.length);
+        while (fields.next()) {
+            if (fields.name().equals("records") && fields.isArray()) {
+                return fields.array();
             }
         }
         return null;

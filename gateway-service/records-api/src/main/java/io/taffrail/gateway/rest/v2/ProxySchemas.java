@@ -9,11 +9,12 @@ import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.RequestSchemas.Chosen;
 import io.taffrail.gateway.rest.write.RequestSchemas.Named;
 import io.taffrail.schema.SchemaType;
-import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.format.SchemaViolation;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The schemas of one REST proxy v2 request, which apply to all its records.
+ *
  * @param keys null if keys have no schema
  * @param values null if values have no schema
  */
@@ -23,7 +24,7 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
 
     private static final int NO_KEY_SCHEMA = 42201;
     private static final int NO_VALUE_SCHEMA = 42202;
-    private static final int MISFIT = 42203;
+    private static final int SCHEMA_VIOLATION = 42203;
 
     /**
      * Reads {@code key_schema}, {@code key_schema_id} and their counterparts for values from a JSON
@@ -40,14 +41,14 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
         Integer valueId = null;
         String key = null;
         String value = null;
-        var members = new JsonObject(body, 0, body.length);
-        while (members.next()) {
-            if (!members.isNull()) {
-                switch (members.name()) {
-                    case "key_schema_id" -> keyId = id(members);
-                    case "value_schema_id" -> valueId = id(members);
-                    case "key_schema" -> key = members.text();
-                    case "value_schema" -> value = members.text();
+        var fields = new JsonObject(body, 0, body.length);
+        while (fields.next()) {
+            if (!fields.isNull()) {
+                switch (fields.name()) {
+                    case "key_schema_id" -> keyId = id(fields);
+                    case "value_schema_id" -> valueId = id(fields);
+                    case "key_schema" -> key = fields.text();
+                    case "value_schema" -> value = fields.text();
                     default -> {}
                 }
             }
@@ -57,12 +58,12 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
                 schemas.choose(false, new Named(type, null, null, valueId, null, value)));
     }
 
-    private static int id(JsonObject member) {
-        Long id = member.integer();
+    private static int id(JsonObject field) {
+        Long id = field.integer();
         if (id == null || id < 0 || id > Integer.MAX_VALUE) {
             throw new ProblemException(
                     Problem.unprocessable(
-                            "\"" + member.name() + "\" is " + member.text() + ": use an integer"));
+                            "\"" + field.name() + "\" is " + field.text() + ": use an integer"));
         }
         return id.intValue();
     }
@@ -84,7 +85,7 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
         }
         String what = isKey ? "key" : "value";
         if (schema == null) {
-            throw refused(
+            throw rejected(
                     isKey ? NO_KEY_SCHEMA : NO_VALUE_SCHEMA,
                     "record "
                             + index
@@ -98,15 +99,15 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
         }
         try {
             return record.withPrefixed(isKey, schema.encoder().ofJson(json), schema.encoder());
-        } catch (Misfit e) {
+        } catch (SchemaViolation e) {
             String detail = "record " + index + ": the " + what + " " + e.getMessage();
             throw e.isTooLarge()
                     ? new ProblemException(Problem.tooLarge(detail))
-                    : refused(MISFIT, detail);
+                    : rejected(SCHEMA_VIOLATION, detail);
         }
     }
 
-    private static ProblemException refused(int code, String detail) {
+    private static ProblemException rejected(int code, String detail) {
         return new ProblemException(
                 new Problem(
                         422,

@@ -1,17 +1,17 @@
 package io.taffrail.gateway.rest.v2;
 
-import io.taffrail.gateway.consume.PullRefused;
+import io.taffrail.gateway.consume.PullRejectedException;
 import io.taffrail.gateway.http.Problem;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 
 /** Maps consumer errors to the error codes of the REST proxy v2 API. */
 final class PullProblems {
 
     private PullProblems() {}
 
-    static Problem of(PullRefused refused) {
-        String detail = String.valueOf(refused.getMessage());
-        return switch (refused.reason()) {
+    static Problem of(PullRejectedException error) {
+        String detail = String.valueOf(error.getMessage());
+        return switch (error.reason()) {
             case STATE -> state(detail);
             case INVALID -> ConsumerBody.unprocessable(detail).problem();
             case UNKNOWN_INSTANCE ->
@@ -24,7 +24,7 @@ final class PullProblems {
                             429, 42901, "too-many-consumers", "Too many consumers", detail, true);
             case BUSY -> Problem.overloaded(detail);
             case CLUSTER -> {
-                Rejected rejected = refused.rejected();
+                Rejection rejected = error.rejected();
                 yield rejected == null ? Problem.overloaded(detail) : of(rejected);
             }
         };
@@ -34,7 +34,7 @@ final class PullProblems {
         return new Problem(409, 40903, "illegal-state", "Illegal state", detail, false);
     }
 
-    static Problem of(Rejected rejected) {
+    static Problem of(Rejection rejected) {
         return switch (rejected.reason()) {
             case LEADER_NOT_AVAILABLE ->
                     new Problem(404, 40404, "no-leader", "No leader", rejected.message(), true);

@@ -17,16 +17,16 @@ import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.queue.QueueAdministration;
 import io.taffrail.gateway.rest.queue.QueueEndpoint;
 import io.taffrail.gateway.webhook.AllowList;
-import io.taffrail.gateway.webhook.Secrets;
 import io.taffrail.gateway.webhook.WebhookDefinitions;
+import io.taffrail.gateway.webhook.WebhookSecrets;
 import io.taffrail.gateway.webhook.WebhookServices;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.access.Webhook.Secret;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -131,7 +131,7 @@ public final class WebhookEndpoint {
 
     private void list(HttpCall call, String topic) throws IOException, InterruptedException {
         if (topic.equals(WebhookViews.ALL_TOPICS)) {
-            orProblem(call.caller().end());
+            orProblem(call.caller().authenticationError());
         } else {
             call.require(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
         }
@@ -154,9 +154,9 @@ public final class WebhookEndpoint {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, id.group());
         }
         WebhookServices shared = workers.services();
-        String objection = shared.targets().objection(asked.url, shared.resolver());
-        if (objection != null) {
-            orProblem(new Rejected(ErrorCode.POLICY_VIOLATION, objection));
+        String rejection = shared.targets().violation(asked.url, shared.resolver());
+        if (rejection != null) {
+            orProblem(new Rejection(ErrorCode.POLICY_VIOLATION, rejection));
         }
         var webhook =
                 new Webhook(
@@ -170,7 +170,7 @@ public final class WebhookEndpoint {
                                 ? before.secrets()
                                 : List.of(
                                         Objects.requireNonNullElseGet(
-                                                asked.secret, Secrets::generate)));
+                                                asked.secret, WebhookSecrets::generate)));
         short level = services.metadata().image().featureLevel(RulesLevels.FEATURE);
         if (webhook.hasUnderscoreInHost() && level < RulesLevels.NOTIFICATIONS) {
             throw new ProblemException(
@@ -224,7 +224,7 @@ public final class WebhookEndpoint {
             throw new IllegalArgumentException(
                     "\"concurrency\" is %d: use 1 to %d".formatted(concurrency, CONCURRENCY_MAX));
         }
-        Secret secret = request.secret() == null ? null : Secrets.parse(request.secret());
+        Secret secret = request.secret() == null ? null : WebhookSecrets.parse(request.secret());
         if (secret != null && before != null && !before.secrets().getFirst().equals(secret)) {
             throw new IllegalArgumentException(
                     id + " has another secret: omit \"secret\", or rotate it");
@@ -286,7 +286,7 @@ public final class WebhookEndpoint {
                                         target(id, before),
                                         change(
                                                 "secret_count",
-                                                Secrets.active(
+                                                WebhookSecrets.active(
                                                                 before.secrets(),
                                                                 services.clock().nowMs())
                                                         .size(),
@@ -303,8 +303,10 @@ public final class WebhookEndpoint {
                     "\"overlap_ms\" is %d: use 0 to %d".formatted(overlapMs, OVERLAP_MS_MAX));
         }
         Secret next =
-                request.secret() == null ? Secrets.generate() : Secrets.parse(request.secret());
-        return Secrets.rotate(webhook.secrets(), next, overlapMs, services.clock().nowMs());
+                request.secret() == null
+                        ? WebhookSecrets.generate()
+                        : WebhookSecrets.parse(request.secret());
+        return WebhookSecrets.rotate(webhook.secrets(), next, overlapMs, services.clock().nowMs());
     }
 
     private void delete(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
@@ -336,7 +338,7 @@ public final class WebhookEndpoint {
         // A webhook would outlive the token, and ignore its restrictions.
         if (call.caller().scope() != null) {
             orProblem(
-                    new Rejected(
+                    new Rejection(
                             ErrorCode.GROUP_AUTHORIZATION_FAILED,
                             "a browser token is not valid for webhooks: use a password or an API key"));
         }

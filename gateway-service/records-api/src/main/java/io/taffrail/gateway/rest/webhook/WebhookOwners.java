@@ -7,8 +7,8 @@ import io.taffrail.gateway.rest.peer.PathSegment;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Webhook;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
@@ -73,7 +73,7 @@ final class WebhookOwners {
         } catch (IOException e) {
             throw new ProblemException(
                     Problem.of(
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                     "%s, and it delivers %s: retry"
                                             .formatted(PeerClient.describe(owner, e), id))));
@@ -90,6 +90,7 @@ final class WebhookOwners {
 
     /**
      * Sends one request to each other gateway that delivers some of the webhooks.
+     *
      * @param topic the topic of all the webhooks, or {@code *}
      */
     Map<Webhook.Id, Status> statuses(HttpCall call, String topic, List<Webhook.Id> ids)

@@ -3,14 +3,14 @@ package io.taffrail.gateway.rest.webhook;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.delivery.Attempt;
-import io.taffrail.gateway.delivery.RecordId;
+import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.queue.QueueAdministration;
 import io.taffrail.gateway.rest.webhook.WebhookOwners.Status;
-import io.taffrail.gateway.webhook.Secrets;
+import io.taffrail.gateway.webhook.WebhookSecrets;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Access;
@@ -121,7 +121,7 @@ final class WebhookViews {
         }
     }
 
-    private CompletableFuture<Answer<List<QueueResult>>> counts(HttpCall call, Webhook.Id id) {
+    private CompletableFuture<CallResult<List<QueueResult>>> counts(HttpCall call, Webhook.Id id) {
         return services.directory()
                 .thenRequest(all -> all.of(id.topic(), id.group(), call.caller().now()).counts());
     }
@@ -141,7 +141,8 @@ final class WebhookViews {
         json.put("creator", webhook.creator().principal().toString());
         json.put("concurrency", webhook.concurrency());
         json.put(
-                "secret_count", Secrets.active(webhook.secrets(), services.clock().nowMs()).size());
+                "secret_count",
+                WebhookSecrets.active(webhook.secrets(), services.clock().nowMs()).size());
         json.put("gateway", gateway == PartitionImage.NO_COORDINATOR ? null : gateway);
         json.put("state", status.state());
         json.put("problem", status.problem());
@@ -150,7 +151,7 @@ final class WebhookViews {
     }
 
     static Map<String, @Nullable Object> attempt(Attempt attempt) {
-        RecordId record = attempt.record();
+        WebhookRecordId record = attempt.record();
         var json = new LinkedHashMap<String, @Nullable Object>();
         json.put("id", attempt.id());
         json.put("time", Instant.ofEpochMilli(attempt.startMs()).toString());

@@ -4,8 +4,8 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.ProduceAcks;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.util.Set;
 
@@ -15,10 +15,10 @@ final class BatchResponse {
 
     static void send(HttpCall call, Outcomes outcomes, Set<String> warnings) throws IOException {
         try (outcomes) {
-            int okStatus = ProduceRequest.acks(call) == Acks.NONE ? 202 : 200;
-            if (ProduceRequest.isAsync(call) && outcomes.refusedCount() == 0) {
+            int okStatus = ProduceRequest.acks(call) == ProduceAcks.NONE ? 202 : 200;
+            if (ProduceRequest.isAsync(call) && outcomes.rejectedCount() == 0) {
                 call.empty(call.flag("async") ? 204 : 202);
-            } else if (outcomes.refusedCount() == 0
+            } else if (outcomes.rejectedCount() == 0
                     && "minimal".equals(call.preference("return"))) {
                 call.empty(okStatus == 200 ? 204 : okStatus);
             } else {
@@ -30,30 +30,30 @@ final class BatchResponse {
     private static void sendResults(
             HttpCall call, Outcomes outcomes, int okStatus, Set<String> warnings)
             throws IOException {
-        int failed = outcomes.refusedCount();
+        int failed = outcomes.rejectedCount();
         int status = failed == 0 ? okStatus : 207;
-        Rejected lastRefusal = outcomes.lastRefusal();
-        if (lastRefusal != null && failed == outcomes.count()) {
-            Problem problem = Problem.of(lastRefusal);
+        Rejection lastRejection = outcomes.lastRejection();
+        if (lastRejection != null && failed == outcomes.count()) {
+            Problem problem = Problem.of(lastRejection);
             status = problem.status();
             if (problem.retryable()) {
                 call.response().setHeader("Retry-After", Long.toString(problem.retryAfterS()));
             }
         }
-        var answer = new JsonAnswer(call, status, "application/json");
-        JsonBytes out = answer.part();
+        var response = new JsonResponseWriter(call, status, "application/json");
+        JsonBytes out = response.part();
         var time = new IsoTime();
         out.ascii("{\"results\":[");
-        outcomes.forEach((index, partition, offset, timestampMs, refusal) -> {
+        outcomes.forEach((index, partition, offset, timestampMs, rejection) -> {
             out.ascii(index == 0 ? "{" : ",{");
-            if (refusal != null) {
+            if (rejection != null) {
                 out.ascii("\"error\":");
-                Problem.of(refusal).appendError(out);
+                Problem.of(rejection).appendError(out);
             } else {
                 RecordPosition.append(out, partition, offset, timestampMs, time);
             }
             out.raw((byte) '}');
-            answer.sendIfFull();
+            response.sendIfFull();
         });
         out.ascii("],\"ok\":").number(outcomes.count() - failed);
         out.ascii(",\"failed\":").number(failed);
@@ -63,6 +63,6 @@ final class BatchResponse {
             before = ",";
         }
         out.ascii(warnings.isEmpty() ? "}\n" : "]}\n");
-        answer.end();
+        response.end();
     }
 }

@@ -50,9 +50,9 @@ final class EventRequest {
     }
 
     /**
-     * @param isDataAlone whether the topic's values are only event data, never whole events
+     * @param isDataOnly whether the topic's values are only event data, never whole events
      */
-    static NewRecord event(HttpCall call, byte[] body, long nowMs, boolean isDataAlone) {
+    static NewRecord event(HttpCall call, byte[] body, long nowMs, boolean isDataOnly) {
         String contentType = call.request().getContentType();
         try {
             if (contentType == null || !isStructured(call)) {
@@ -60,7 +60,7 @@ final class EventRequest {
             }
             requireJson(call);
             ReceivedEvent event = StructuredEvent.read(body, TextBody.typeInUtf8(contentType));
-            return record(call, isDataAlone ? StructuredEvent.dataOf(event) : event, nowMs);
+            return record(call, isDataOnly ? StructuredEvent.dataOf(event) : event, nowMs);
         } catch (BadEvent e) {
             throw bad(e);
         }
@@ -69,9 +69,9 @@ final class EventRequest {
     /**
      * The events of a batch.
      *
-     * @param isDataAlone as in {@link #event}
+     * @param isDataOnly as in {@link #event}
      */
-    static RecordSource batch(HttpCall call, byte[] body, long nowMs, boolean isDataAlone) {
+    static RecordSource batch(HttpCall call, byte[] body, long nowMs, boolean isDataOnly) {
         try {
             return new ArrayRecords(
                     StructuredEvent.batch(body),
@@ -81,7 +81,7 @@ final class EventRequest {
                                     StructuredEvent.read(body, array.start(), array.end(), index);
                             return record(
                                     call,
-                                    isDataAlone ? StructuredEvent.dataOf(event) : event,
+                                    isDataOnly ? StructuredEvent.dataOf(event) : event,
                                     nowMs);
                         } catch (BadEvent e) {
                             throw bad(e);
@@ -109,20 +109,20 @@ final class EventRequest {
     }
 
     private static NewRecord record(HttpCall call, ReceivedEvent event, long nowMs) {
-        ProduceRequest asked = ProduceRequest.of(call);
+        ProduceRequest options = ProduceRequest.of(call);
         List<RecordHeader> headers = new ArrayList<>(event.headers());
-        for (RecordHeader header : asked.headers()) {
+        for (RecordHeader header : options.headers()) {
             // Readers recognize an event by its content-type.
             if (!header.key().equals("content-type")) {
                 headers.add(header);
             }
         }
-        byte[] key = asked.key();
+        byte[] key = options.key();
         String attribute = call.query("key_from");
         if (key == null && attribute != null) {
             key = event.keyFrom(attribute);
         }
-        return new ProduceRequest(key, asked.partition(), asked.timestampMs(), headers)
+        return new ProduceRequest(key, options.partition(), options.timestampMs(), headers)
                 .record(event.value(), nowMs);
     }
 

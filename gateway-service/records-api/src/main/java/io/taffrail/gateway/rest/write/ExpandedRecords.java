@@ -4,13 +4,13 @@ import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.transaction.Admission;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.transaction.AtomicWriteValidator;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** The memory that the records of one atomic write take beyond twice their size in the request. */
-public final class ExpandedRecords implements Admission.Expansion, AutoCloseable {
+public final class ExpandedRecords implements AtomicWriteValidator.Expansion, AutoCloseable {
 
     /** A smaller excess is not worth a reservation. */
     private static final int UNCOUNTED_BYTES = 64 * 1024;
@@ -24,7 +24,7 @@ public final class ExpandedRecords implements Admission.Expansion, AutoCloseable
     }
 
     @Override
-    public @Nullable Rejected add(NewRecord requested, NewRecord encoded) {
+    public @Nullable Rejection add(NewRecord requested, NewRecord encoded) {
         excessBytes += encoded.weightBytes() - 2L * requested.weightBytes();
         long needed = WritePipeline.HEAP_PER_STORED_BYTE * excessBytes;
         if (excessBytes <= UNCOUNTED_BYTES || (reserved != null && needed <= reserved.bytes())) {
@@ -32,17 +32,17 @@ public final class ExpandedRecords implements Admission.Expansion, AutoCloseable
         }
         long limit = budget.bytesMax() / 2 / WritePipeline.HEAP_PER_STORED_BYTE;
         if (excessBytes > limit) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
                     "encoding adds more than %d bytes to the records of this atomic write: send them in several requests, or increase taffrail.gateway.request-bytes-max"
                             .formatted(limit));
         }
         // It does not wait, because its request already holds memory of this budget.
         close();
-        reserved = budget.takeAtOnce(needed);
+        reserved = budget.tryTake(needed);
         return reserved != null
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                         "no memory is available for the encoded records: retry in a second");
     }

@@ -23,7 +23,7 @@ final class GrowingRecord implements Growth, AutoCloseable {
     private static final int WAITING_BYTES_MAX = 256 * 1024;
 
     private final MemoryBudget budget;
-    private @Nullable ReservedMemory taken;
+    private @Nullable ReservedMemory reserved;
 
     GrowingRecord(RequestMemory memory) {
         this.budget = memory.held();
@@ -38,11 +38,11 @@ final class GrowingRecord implements Growth, AutoCloseable {
         // could deadlock.
         close();
         long needed = COPIES * (long) bytes;
-        taken =
+        reserved =
                 bytes <= WAITING_BYTES_MAX
                         ? orProblem(budget.take(needed))
-                        : budget.takeAtOnce(needed);
-        if (taken == null) {
+                        : budget.tryTake(needed);
+        if (reserved == null) {
             throw new ProblemException(
                     Problem.overloaded(
                             "no memory is available for a record of more than %d bytes: retry, or increase taffrail.gateway.request-bytes-max"
@@ -52,9 +52,9 @@ final class GrowingRecord implements Growth, AutoCloseable {
 
     @Override
     public void close() {
-        if (taken != null) {
-            taken.close();
-            taken = null;
+        if (reserved != null) {
+            reserved.close();
+            reserved = null;
         }
     }
 }

@@ -75,17 +75,17 @@ final class HeldLines implements RecordSource {
      */
     private long endOfPortion() {
         long full = Math.min(text.size(), at + PORTION_BYTES);
-        long cut = full;
-        while (cut < text.size() && cut > at && !lines.mayCutAt(text, cut)) {
-            cut--;
+        long split = full;
+        while (split < text.size() && split > at && !lines.isRecordBoundary(text, split)) {
+            split--;
         }
-        if (cut > at) {
-            return cut;
+        if (split > at) {
+            return split;
         }
-        cut = full;
-        while (cut < text.size() && !lines.mayCutAt(text, cut)) {
-            cut++;
+        split = full;
+        while (split < text.size() && !lines.isRecordBoundary(text, split)) {
+            split++;
         }
-        return cut;
+        return split;
     }
 }

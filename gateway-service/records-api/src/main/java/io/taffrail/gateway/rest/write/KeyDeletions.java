@@ -7,8 +7,8 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.table.RecordTag;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Plan;
 import java.util.Base64;
@@ -24,15 +24,15 @@ public final class KeyDeletions {
             HttpCall call, WritePipeline pipeline, String topicName, NewRecord tombstone) {
         TopicImage topic = orProblem(pipeline.topics().find(topicName, call.caller()));
         byte[] key = Objects.requireNonNull(tombstone.key());
-        Rejected objection = call.caller().objectionToKey(key);
-        if (objection != null) {
-            throw new ProblemException(Problem.of(objection));
+        Rejection rejection = call.caller().rejectionOfKey(key);
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
         }
         if (tombstone.partition() != NewRecord.ANY_PARTITION
                 && topic.partition(tombstone.partition()) == null) {
             throw new ProblemException(
                     Problem.of(
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                     "Topic "
                                             + topicName

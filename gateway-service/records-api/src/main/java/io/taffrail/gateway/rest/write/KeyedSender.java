@@ -6,15 +6,15 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.write.RequestKey.Hashes;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -61,22 +61,23 @@ public final class KeyedSender {
 
     /**
      * Writes to one topic, and waits for the commit.
+     *
      * @param key must already include the body in its fingerprint
      */
-    Places send(
+    RecordPositions send(
             HttpCall call,
             RequestKey key,
             TopicImage topic,
-            Supplier<Answer<AtomicWrite>> validation) {
+            Supplier<CallResult<AtomicWrite>> validation) {
         return send(call, () -> key.finish(call.caller(), topic), validation);
     }
 
     /** Writes a transaction, and waits for the commit. */
-    Places send(
+    RecordPositions send(
             HttpCall call,
             RequestKey key,
             AtomicWrite requested,
-            Supplier<Answer<AtomicWrite>> validation) {
+            Supplier<CallResult<AtomicWrite>> validation) {
         return send(call, () -> key.finish(call.caller(), topicIds(requested)), validation);
     }
 
@@ -93,10 +94,10 @@ public final class KeyedSender {
     /**
      * @param hashing called after the validation, which may create topics
      * @param validation uses the current schemas and settings, which may reject records that an
-     * earlier request with this key has written
+     *     earlier request with this key has written
      */
-    private Places send(
-            HttpCall call, Supplier<Hashes> hashing, Supplier<Answer<AtomicWrite>> validation) {
+    private RecordPositions send(
+            HttpCall call, Supplier<Hashes> hashing, Supplier<CallResult<AtomicWrite>> validation) {
         AtomicWrite write;
         try {
             write = orProblem(validation.get());
@@ -119,7 +120,7 @@ public final class KeyedSender {
             return replay(call, written);
         }
         recordsIn.accept(write.records().size());
-        call.caller().uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+        call.caller().recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
         return written.places();
     }
 
@@ -134,29 +135,29 @@ public final class KeyedSender {
         if (current(hashes).equals(hashes.legacy())) {
             return Optional.empty();
         }
-        Answer<Optional<Written>> found = writes.find(hashes.legacy()).join();
+        CallResult<Optional<Written>> found = writes.find(hashes.legacy()).join();
         // A token shares its legacy keys with its user and the user's other tokens.
         boolean isOfAnotherCaller =
                 call.caller().scope() != null
-                        && found instanceof Answer.Refused<Optional<Written>>(Rejected why)
+                        && found instanceof CallResult.Failure<Optional<Written>>(Rejection why)
                         && why.reason() == ErrorCode.INVALID_RECORD;
         return isOfAnotherCaller ? Optional.empty() : orProblem(found);
     }
 
-    private Places replay(HttpCall call, Written written) {
+    private RecordPositions replay(HttpCall call, Written written) {
         onRepeated.run();
         call.response().setHeader(REPLAYED, "true");
         return written.places();
     }
 
-    private static <T> T orProblem(Answer<T> response) {
+    private static <T> T orProblem(CallResult<T> response) {
         return switch (response) {
-            case Answer.Given<T>(T value) -> value;
-            case Answer.Refused<T>(Rejected why) -> throw new ProblemException(problem(why));
+            case CallResult.Success<T>(T value) -> value;
+            case CallResult.Failure<T>(Rejection why) -> throw new ProblemException(problem(why));
         };
     }
 
-    private static Problem problem(Rejected why) {
+    private static Problem problem(Rejection why) {
         return why.reason() == ErrorCode.DUPLICATE_RESOURCE
                 ? new Problem(409, 409, "under-way", "In progress", why.message(), true)
                 : Problem.of(why);

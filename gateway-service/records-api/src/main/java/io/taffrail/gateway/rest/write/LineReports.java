@@ -16,14 +16,14 @@ final class LineReports implements ReportFormat {
     }
 
     @Override
-    public void delivered(JsonBytes out, int place, int partition, long offset, long timestampMs) {
+    public void delivered(JsonBytes out, int slot, int partition, long offset, long timestampMs) {
         out.raw((byte) '{');
         RecordPosition.append(out, partition, offset, timestampMs, time);
         out.ascii("}\n");
     }
 
     @Override
-    public void refused(JsonBytes out, Problem problem) {
+    public void rejected(JsonBytes out, Problem problem) {
         out.ascii("{\"error\":");
         problem.appendError(out);
         out.ascii("}\n");
@@ -32,7 +32,7 @@ final class LineReports implements ReportFormat {
     @Override
     public void ended(JsonBytes out, long okCount, long failedCount, @Nullable Problem problem) {
         if (problem != null) {
-            refused(out, problem);
+            rejected(out, problem);
         }
         out.ascii("{\"summary\":{\"ok\":").number(okCount);
         out.ascii(",\"failed\":").number(failedCount).ascii("}}\n");

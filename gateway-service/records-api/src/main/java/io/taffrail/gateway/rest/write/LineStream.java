@@ -25,7 +25,7 @@ record LineStream(NdjsonLines lines, int lineBytesMax, Clock clock) implements S
                 n >= 0 && out.isOpen();
                 n = body.read(buffer, filled, buffer.length - filled)) {
             filled += n;
-            int end = lines.wholeUntil(buffer, filled);
+            int end = lines.endOfCompleteRecords(buffer, filled);
             if (end > 0) {
                 send(buffer, end, out);
                 System.arraycopy(buffer, end, buffer, 0, filled - end);

@@ -46,6 +46,7 @@ final class NdjsonLines {
 
     /**
      * Whether the request has {@code mode=record}, regardless of its content type.
+     *
      * @throws ProblemException if the mode is unknown, or conflicts with other options
      */
     static boolean hasEnvelopes(HttpCall call) {
@@ -76,7 +77,7 @@ final class NdjsonLines {
     }
 
     /** The end of the last complete record, given that more bytes may follow. */
-    int wholeUntil(byte[] bytes, int to) {
+    int endOfCompleteRecords(byte[] bytes, int to) {
         int at = to;
         while (at > 0 && !(isSequence ? bytes[at - 1] == SEPARATOR : isLineEnd(bytes[at - 1]))) {
             at--;
@@ -94,12 +95,13 @@ final class NdjsonLines {
     }
 
     /** Whether the position is a record boundary. */
-    boolean mayCutAt(HeldBytes text, long at) {
+    boolean isRecordBoundary(HeldBytes text, long at) {
         return isSequence ? text.at(at) == SEPARATOR : isLineEnd(text.at(at - 1));
     }
 
     /**
      * Reads records until one is invalid. {@link #takeProblem} then returns its error.
+     *
      * @param recordsMax the maximum number of records
      * @return the position after the bytes that were read
      */
@@ -163,7 +165,7 @@ final class NdjsonLines {
                                         + SEQUENCE
                                         + " requires: send lines as application/x-ndjson");
             } else if (fault != null) {
-                problem = Problem.badRequest("invalid JSON at " + fault.behind(line, 0));
+                problem = Problem.badRequest("invalid JSON at " + fault.offsetBy(line, 0));
             } else {
                 add(bytes, textStart, textEnd, nowMs, records);
             }
@@ -191,7 +193,7 @@ final class NdjsonLines {
             problem =
                     Problem.badRequest(
                             (isJson ? "invalid JSON at " : "invalid text at ")
-                                    + fault.behind(line, 0)
+                                    + fault.offsetBy(line, 0)
                                     + hint);
             return;
         }

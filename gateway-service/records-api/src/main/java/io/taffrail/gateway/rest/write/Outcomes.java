@@ -4,8 +4,8 @@ import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.transaction.Places;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.transaction.RecordPositions;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,19 +30,19 @@ public final class Outcomes implements AutoCloseable {
     private static final int MESSAGE_CHARS_MAX = 256 * 1024;
 
     private final HeldBytes entries;
-    private final Map<Rejected, Integer> refusalNumbers = new HashMap<>();
-    private final List<Rejected> refusals = new ArrayList<>();
+    private final Map<Rejection, Integer> rejectionIndexes = new HashMap<>();
+    private final List<Rejection> rejections = new ArrayList<>();
     private final ByteBuffer entry = ByteBuffer.allocate(ENTRY_BYTES);
 
-    private int place;
-    private int alike;
+    private int runPartition;
+    private int runLength;
     private long firstOffset;
     private long timestampMs;
 
     private int count;
-    private int refusedCount;
+    private int rejectedCount;
     private int messageChars;
-    private @Nullable Rejected lastRefusal;
+    private @Nullable Rejection lastRejection;
 
     /** Receives the outcomes in order. */
     @FunctionalInterface
@@ -51,10 +51,14 @@ public final class Outcomes implements AutoCloseable {
         /**
          * @param index the record's zero-based index
          * @param offset -1 if unknown
-         * @param refusal why the record was not written, or null
+         * @param rejection why the record was not written, or null
          */
         void visit(
-                int index, int partition, long offset, long timestampMs, @Nullable Rejected refusal)
+                int index,
+                int partition,
+                long offset,
+                long timestampMs,
+                @Nullable Rejection rejection)
                 throws IOException;
     }
 
@@ -64,9 +68,9 @@ public final class Outcomes implements AutoCloseable {
 
     void add(List<NewRecord> records, AwaitedDeliveries deliveries) {
         for (int i = 0; i < records.size(); i++) {
-            Rejected refusal = deliveries.refusal(i);
-            if (refusal != null) {
-                addRefused(1, refusal);
+            Rejection rejection = deliveries.rejection(i);
+            if (rejection != null) {
+                addRejected(1, rejection);
             } else {
                 long timestamp = deliveries.timestampMs(i, records.get(i));
                 add(deliveries.partition(i), deliveries.offset(i), timestamp);
@@ -74,60 +78,64 @@ public final class Outcomes implements AutoCloseable {
         }
     }
 
-    void add(Places places) {
-        for (int i = 0; i < places.count(); i++) {
-            add(places.partition(i), places.offset(i), places.timestampMs(i));
+    void add(RecordPositions positions) {
+        for (int i = 0; i < positions.count(); i++) {
+            add(positions.partition(i), positions.offset(i), positions.timestampMs(i));
         }
     }
 
-    void addRefused(int recordCount, Rejected refusal) {
-        lastRefusal = refusal;
-        refusedCount += recordCount;
-        int number = number(refusal);
+    void addRejected(int recordCount, Rejection rejection) {
+        lastRejection = rejection;
+        rejectedCount += recordCount;
+        int number = number(rejection);
         for (int i = 0; i < recordCount; i++) {
             add(-1 - number, -1, 0);
         }
     }
 
-    private int number(Rejected rejection) {
+    private int number(Rejection rejection) {
         boolean isListed =
-                messageChars < MESSAGE_CHARS_MAX || refusalNumbers.containsKey(rejection);
-        return refusalNumbers.computeIfAbsent(
+                messageChars < MESSAGE_CHARS_MAX || rejectionIndexes.containsKey(rejection);
+        return rejectionIndexes.computeIfAbsent(
                 isListed
                         ? rejection
-                        : new Rejected(
+                        : new Rejection(
                                 rejection.reason(),
                                 "the record was rejected with "
                                         + rejection.reason()
                                         + ", and this response has too many errors to describe it: send it in a smaller request"),
                 added -> {
                     messageChars += added.message().length();
-                    refusals.add(added);
-                    return refusals.size() - 1;
+                    rejections.add(added);
+                    return rejections.size() - 1;
                 });
     }
 
-    private void add(int newPlace, long offset, long newTimestampMs) {
-        boolean isAlike =
-                alike > 0
-                        && place == newPlace
-                        && offset == offsetAt(firstOffset, alike)
+    private void add(int newPartition, long offset, long newTimestampMs) {
+        boolean extendsRun =
+                runLength > 0
+                        && runPartition == newPartition
+                        && offset == offsetAt(firstOffset, runLength)
                         && timestampMs == newTimestampMs;
-        if (!isAlike) {
+        if (!extendsRun) {
             store();
-            place = newPlace;
+            runPartition = newPartition;
             firstOffset = offset;
             timestampMs = newTimestampMs;
         }
-        alike++;
+        runLength++;
         count++;
     }
 
     private void store() {
-        if (alike > 0) {
-            entry.clear().putInt(place).putInt(alike).putLong(firstOffset).putLong(timestampMs);
+        if (runLength > 0) {
+            entry.clear()
+                    .putInt(runPartition)
+                    .putInt(runLength)
+                    .putLong(firstOffset)
+                    .putLong(timestampMs);
             entries.append(entry.array(), 0, ENTRY_BYTES);
-            alike = 0;
+            runLength = 0;
         }
     }
 
@@ -139,13 +147,13 @@ public final class Outcomes implements AutoCloseable {
         return count;
     }
 
-    public int refusedCount() {
-        return refusedCount;
+    public int rejectedCount() {
+        return rejectedCount;
     }
 
     /** The last rejection, or null if there is none. */
-    @Nullable Rejected lastRefusal() {
-        return lastRefusal;
+    @Nullable Rejection lastRejection() {
+        return lastRejection;
     }
 
     /** Call only after all outcomes have been added. */
@@ -159,9 +167,9 @@ public final class Outcomes implements AutoCloseable {
             int length = entry.getInt();
             long offset = entry.getLong();
             long timestamp = entry.getLong();
-            Rejected refusal = partition < 0 ? refusals.get(-1 - partition) : null;
+            Rejection rejection = partition < 0 ? rejections.get(-1 - partition) : null;
             for (int i = 0; i < length; i++) {
-                visitor.visit(index++, partition, offsetAt(offset, i), timestamp, refusal);
+                visitor.visit(index++, partition, offsetAt(offset, i), timestamp, rejection);
             }
         }
     }

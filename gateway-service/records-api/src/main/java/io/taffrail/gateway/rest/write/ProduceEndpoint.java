@@ -8,8 +8,8 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.produce.BatchingProducer;
@@ -80,11 +80,11 @@ public final class ProduceEndpoint {
             boolean isText = EventRequest.isStructured(call);
             try (Body body =
                     isText ? bodies.readText(call.request()) : bodies.read(call.request())) {
-                takeBody(key, body);
+                fingerprintBody(key, body);
                 single(
                         call,
                         topic,
-                        EventRequest.event(call, body.bytes(), clock.nowMs(), isDataAlone(topic)),
+                        EventRequest.event(call, body.bytes(), clock.nowMs(), isDataOnly(topic)),
                         key);
             }
         } else if (isOneValue) {
@@ -93,7 +93,7 @@ public final class ProduceEndpoint {
                 requireFits(call, topic);
             }
             try (Body body = bodies.read(call.request())) {
-                takeBody(key, body);
+                fingerprintBody(key, body);
                 single(call, topic, record(call, body.bytes()), key);
             }
         } else {
@@ -102,15 +102,15 @@ public final class ProduceEndpoint {
     }
 
     /** A value schema describes the event's data, regardless of the content mode. */
-    private boolean isDataAlone(TopicImage topic) {
-        return pipeline.form(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
+    private boolean isDataOnly(TopicImage topic) {
+        return pipeline.form(topic) instanceof CallResult.Success<RecordForm>(RecordForm form)
                 && form.values() != null;
     }
 
     /** The request's idempotency key, which lets it be retried with the same response. */
     private static @Nullable RequestKey key(HttpCall call) {
         RequestKey key = RequestKey.of(call);
-        if (key != null && ProduceRequest.acks(call) != Acks.ALL) {
+        if (key != null && ProduceRequest.acks(call) != ProduceAcks.ALL) {
             throw new ProblemException(
                     Problem.badRequest(
                             "with acks="
@@ -120,20 +120,21 @@ public final class ProduceEndpoint {
         return key;
     }
 
-    private static void takeBody(@Nullable RequestKey key, Body body) {
+    private static void fingerprintBody(@Nullable RequestKey key, Body body) {
         if (key != null) {
-            key.take(body.bytes());
+            key.update(body.bytes());
         }
     }
 
     /** Rejects a body that is too large for the topic without buffering it. */
     private void requireFits(HttpCall call, TopicImage topic) {
         long announced = call.request().getContentLengthLong();
-        boolean isPacked = call.header("Content-Encoding") != null;
+        boolean isCompressed = call.header("Content-Encoding") != null;
         int bytesMax = topics.recordBytesMax(topic.name());
-        boolean isTooLarge = !isPacked && announced > bytesMax && announced <= bodies.bytesMax();
+        boolean isTooLarge =
+                !isCompressed && announced > bytesMax && announced <= bodies.bytesMax();
         // With a schema the stored record may be much shorter.
-        if (isTooLarge && !isDataAlone(topic)) {
+        if (isTooLarge && !isDataOnly(topic)) {
             throw new ProblemException(
                     Problem.of(BatchingProducer.tooLarge(topic, announced, bytesMax)));
         }
@@ -244,7 +245,7 @@ public final class ProduceEndpoint {
         long nowMs = clock.nowMs();
         try (HeldBytes text = bodies.holdText(call.request())) {
             if (key != null) {
-                key.take(text);
+                key.update(text);
             }
             return batch(call, topic, key, () -> parser.apply(text, nowMs));
         }
@@ -254,12 +255,12 @@ public final class ProduceEndpoint {
             throws IOException, InterruptedException {
         long nowMs = clock.nowMs();
         try (Body body = bodies.readElements(call.request())) {
-            takeBody(key, body);
+            fingerprintBody(key, body);
             return batch(
                     call,
                     topic,
                     key,
-                    () -> EventRequest.batch(call, body.bytes(), nowMs, isDataAlone(topic)));
+                    () -> EventRequest.batch(call, body.bytes(), nowMs, isDataOnly(topic)));
         }
     }
 

@@ -6,7 +6,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.LenientBase64;
 import io.taffrail.gateway.json.Timestamps;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.protocol.records.RecordHeader;
@@ -69,12 +69,12 @@ public record ProduceRequest(
         return call.mediaType().equals("application/json") ? record.withJsonValue() : record;
     }
 
-    static Acks acks(HttpCall call) {
+    static ProduceAcks acks(HttpCall call) {
         String text = call.query("acks");
         if (text == null) {
-            return Acks.ALL;
+            return ProduceAcks.ALL;
         }
-        Acks acks = Acks.parse(text);
+        ProduceAcks acks = ProduceAcks.parse(text);
         if (acks == null) {
             throw new ProblemException(
                     Problem.badRequest("unknown acks=" + text + ": use all, 1 or 0"));

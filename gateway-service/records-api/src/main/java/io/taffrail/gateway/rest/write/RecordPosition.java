@@ -7,8 +7,8 @@ import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.transaction.Places;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.transaction.RecordPositions;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 
 /**
@@ -18,8 +18,9 @@ import java.io.IOException;
  */
 public record RecordPosition(int partition, long offset, long timestampMs) {
 
-    public static RecordPosition first(Places places) {
-        return new RecordPosition(places.partition(0), places.offset(0), places.timestampMs(0));
+    public static RecordPosition first(RecordPositions positions) {
+        return new RecordPosition(
+                positions.partition(0), positions.offset(0), positions.timestampMs(0));
     }
 
     /**
@@ -28,7 +29,7 @@ public record RecordPosition(int partition, long offset, long timestampMs) {
     public static RecordPosition await(AwaitedDeliveries delivery, NewRecord record)
             throws InterruptedException {
         delivery.await();
-        Rejected rejected = delivery.refusal(0);
+        Rejection rejected = delivery.rejection(0);
         if (rejected != null) {
             throw new ProblemException(Problem.of(rejected));
         }

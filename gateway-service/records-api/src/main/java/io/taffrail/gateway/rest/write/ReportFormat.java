@@ -14,20 +14,21 @@ public interface ReportFormat {
     String mediaType();
 
     /**
-     * A record has taken one of the {@link ReportWindow#PLACES} slots. The slot's previous record
+     * A record has taken one of the {@link ReportWindow#SLOTS} slots. The slot's previous record
      * has been reported.
      */
-    default void expected(int place, NewRecord record) {}
+    default void expected(int slot, NewRecord record) {}
 
     /**
      * @param offset -1 if unknown
      */
-    void delivered(JsonBytes out, int place, int partition, long offset, long timestampMs);
+    void delivered(JsonBytes out, int slot, int partition, long offset, long timestampMs);
 
-    void refused(JsonBytes out, Problem problem);
+    void rejected(JsonBytes out, Problem problem);
 
     /**
      * Writes the final summary.
+     *
      * @param problem the error that ended the stream early, or null
      */
     void ended(JsonBytes out, long okCount, long failedCount, @Nullable Problem problem);

@@ -4,7 +4,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.Deliveries;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -20,24 +20,24 @@ import org.jspecify.annotations.Nullable;
 public final class ReportWindow implements Deliveries {
 
     /** The maximum number of records in flight. Their slots are numbered from 0. */
-    public static final int PLACES = 4096;
+    public static final int SLOTS = 4096;
 
     /** A placeholder for a record that could not be parsed. */
     public static final NewRecord UNREADABLE =
             new NewRecord(null, null, List.of(), NewRecord.ANY_PARTITION, 0);
 
-    private static final int MASK = PLACES - 1;
+    private static final int MASK = SLOTS - 1;
 
     private final OutputStream out;
     private final ReportFormat format;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    private final boolean[] isTold = new boolean[PLACES];
-    private final int[] partitions = new int[PLACES];
-    private final long[] offsets = new long[PLACES];
-    private final long[] timestampsMs = new long[PLACES];
-    private final @Nullable Problem[] refusals = new @Nullable Problem[PLACES];
+    private final boolean[] hasOutcome = new boolean[SLOTS];
+    private final int[] partitions = new int[SLOTS];
+    private final long[] offsets = new long[SLOTS];
+    private final long[] timestampsMs = new long[SLOTS];
+    private final @Nullable Problem[] rejections = new @Nullable Problem[SLOTS];
     private int nextExpected;
     private int nextReported;
     private boolean isEnded;
@@ -55,13 +55,13 @@ public final class ReportWindow implements Deliveries {
      * Waits for a free slot, and returns how many of the requested slots are free, or 0 after a
      * failure.
      */
-    public int awaitRoom(int wanted) throws InterruptedException {
+    public int awaitSlots(int wanted) throws InterruptedException {
         lock.lock();
         try {
-            while (nextExpected - nextReported == PLACES && !isBroken) {
+            while (nextExpected - nextReported == SLOTS && !isBroken) {
                 changed.await();
             }
-            return isBroken ? 0 : Math.min(wanted, PLACES - (nextExpected - nextReported));
+            return isBroken ? 0 : Math.min(wanted, SLOTS - (nextExpected - nextReported));
         } finally {
             lock.unlock();
         }
@@ -90,11 +90,11 @@ public final class ReportWindow implements Deliveries {
         try {
             int firstTag = nextExpected;
             for (NewRecord record : records) {
-                int place = nextExpected++ & MASK;
-                isTold[place] = false;
-                refusals[place] = null;
-                timestampsMs[place] = record.timestampMs();
-                format.expected(place, record);
+                int slot = nextExpected++ & MASK;
+                hasOutcome[slot] = false;
+                rejections[slot] = null;
+                timestampsMs[slot] = record.timestampMs();
+                format.expected(slot, record);
             }
             return firstTag;
         } finally {
@@ -108,13 +108,13 @@ public final class ReportWindow implements Deliveries {
         lock.lock();
         try {
             for (int i = 0; i < count; i++) {
-                int place = (firstTag + i) & MASK;
-                partitions[place] = partition;
-                offsets[place] = baseOffset < 0 ? -1 : baseOffset + i;
+                int slot = (firstTag + i) & MASK;
+                partitions[slot] = partition;
+                offsets[slot] = baseOffset < 0 ? -1 : baseOffset + i;
                 if (logAppendTimeMs >= 0) {
-                    timestampsMs[place] = logAppendTimeMs;
+                    timestampsMs[slot] = logAppendTimeMs;
                 }
-                isTold[place] = true;
+                hasOutcome[slot] = true;
             }
             changed.signalAll();
         } finally {
@@ -123,21 +123,21 @@ public final class ReportWindow implements Deliveries {
     }
 
     @Override
-    public void refused(int firstTag, int count, Rejected rejected) {
-        refused(firstTag, count, Problem.of(rejected));
+    public void rejected(int firstTag, int count, Rejection rejected) {
+        rejected(firstTag, count, Problem.of(rejected));
     }
 
     /** Rejects a record that was never passed to the producer. */
-    public void refused(int tag, Problem problem) {
-        refused(tag, 1, problem);
+    public void rejected(int tag, Problem problem) {
+        rejected(tag, 1, problem);
     }
 
-    private void refused(int firstTag, int count, Problem problem) {
+    private void rejected(int firstTag, int count, Problem problem) {
         lock.lock();
         try {
             for (int i = 0; i < count; i++) {
-                refusals[(firstTag + i) & MASK] = problem;
-                isTold[(firstTag + i) & MASK] = true;
+                rejections[(firstTag + i) & MASK] = problem;
+                hasOutcome[(firstTag + i) & MASK] = true;
             }
             changed.signalAll();
         } finally {
@@ -187,9 +187,9 @@ public final class ReportWindow implements Deliveries {
             write(lines);
         } catch (IOException e) {
             // The client has disconnected. The records that it sent are still written.
-            breakOff();
+            abort();
         } catch (InterruptedException e) {
-            breakOff();
+            abort();
             Thread.currentThread().interrupt();
         }
     }
@@ -204,13 +204,13 @@ public final class ReportWindow implements Deliveries {
     private boolean gather(JsonBytes lines) throws InterruptedException {
         lock.lock();
         try {
-            while (!isTold[nextReported & MASK] || nextReported == nextExpected) {
+            while (!hasOutcome[nextReported & MASK] || nextReported == nextExpected) {
                 if (isEnded && nextReported == nextExpected) {
                     return false;
                 }
                 changed.await();
             }
-            while (nextReported != nextExpected && isTold[nextReported & MASK]) {
+            while (nextReported != nextExpected && hasOutcome[nextReported & MASK]) {
                 report(lines, nextReported & MASK);
                 nextReported++;
             }
@@ -221,14 +221,14 @@ public final class ReportWindow implements Deliveries {
         }
     }
 
-    private void report(JsonBytes lines, int place) {
-        Problem refusal = refusals[place];
-        if (refusal != null) {
+    private void report(JsonBytes lines, int slot) {
+        Problem rejection = rejections[slot];
+        if (rejection != null) {
             failedCount++;
-            format.refused(lines, refusal);
+            format.rejected(lines, rejection);
         } else {
             okCount++;
-            format.delivered(lines, place, partitions[place], offsets[place], timestampsMs[place]);
+            format.delivered(lines, slot, partitions[slot], offsets[slot], timestampsMs[slot]);
         }
     }
 
@@ -241,7 +241,7 @@ public final class ReportWindow implements Deliveries {
         }
     }
 
-    private void breakOff() {
+    private void abort() {
         lock.lock();
         try {
             isBroken = true;

@@ -55,7 +55,7 @@ public final class RequestKey {
             throw bad("was sent " + values.size() + " times: send it once");
         }
         var key = new RequestKey(text(values.getFirst().strip()));
-        key.takeRequest(call);
+        key.fingerprintRequest(call);
         return key;
     }
 
@@ -87,12 +87,12 @@ public final class RequestKey {
         return new ProblemException(Problem.badRequest(HEADER + " " + what));
     }
 
-    private void takeRequest(HttpCall call) {
+    private void fingerprintRequest(HttpCall call) {
         String query = call.request().getQueryString();
-        take(fingerprint, call.method());
-        take(fingerprint, call.path());
-        take(fingerprint, query == null ? "" : query);
-        take(fingerprint, call.mediaType());
+        update(fingerprint, call.method());
+        update(fingerprint, call.path());
+        update(fingerprint, query == null ? "" : query);
+        update(fingerprint, call.mediaType());
         var headers = new TreeMap<String, List<String>>();
         for (String name : Collections.list(call.request().getHeaderNames())) {
             String lower = name.toLowerCase(Locale.ROOT);
@@ -104,24 +104,24 @@ public final class RequestKey {
             }
         }
         headers.forEach((name, values) -> {
-            take(fingerprint, name);
-            values.forEach(value -> take(fingerprint, value));
+            update(fingerprint, name);
+            values.forEach(value -> update(fingerprint, value));
         });
     }
 
     /** Hashes the length too, so that different splits of the same text have different hashes. */
-    private static void take(MessageDigest digest, String text) {
+    private static void update(MessageDigest digest, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
         digest.update(bytes);
     }
 
     /** Adds the whole body to the fingerprint. */
-    public void take(byte[] body) {
+    public void update(byte[] body) {
         fingerprint.update(body);
     }
 
-    void take(HeldBytes body) {
+    void update(HeldBytes body) {
         byte[] part = new byte[(int) Math.min(body.size(), PART_BYTES)];
         for (long at = 0; at < body.size(); at += part.length) {
             int length = (int) Math.min(part.length, body.size() - at);
@@ -132,6 +132,7 @@ public final class RequestKey {
 
     /**
      * The hashes of a request.
+     *
      * @param scoped stored at {@link RulesLevels#SCOPED_IDEMPOTENCY_KEYS} and above
      * @param legacy stored below that level; often identical
      */
@@ -153,6 +154,7 @@ public final class RequestKey {
      * The variant for a transaction. With several topics, their ids are part of the fingerprint
      * instead of the key: under a new key, a retry would write twice to the topics that were not
      * recreated.
+     *
      * @param topicIds the ids of the topics that it writes to
      */
     Hashes finish(CallerAccess caller, List<String> topicIds) {
@@ -163,7 +165,7 @@ public final class RequestKey {
                         .putLong(request.high())
                         .putLong(request.low())
                         .array());
-        topicIds.forEach(id -> take(withTopics, id));
+        topicIds.forEach(id -> update(withTopics, id));
         String scope = topicIds.size() == 1 ? "transaction " + topicIds.getFirst() : "transaction";
         return new Hashes(
                 new IdempotencyKey(
@@ -173,12 +175,12 @@ public final class RequestKey {
 
     private KeyHash key(CallerAccess caller, String scope, @Nullable TokenScope token) {
         MessageDigest key = IdempotencyKey.digest();
-        take(key, caller.caller().principal().toString());
-        take(key, scope);
-        take(key, text);
+        update(key, caller.caller().principal().toString());
+        update(key, scope);
+        update(key, text);
         if (token != null) {
             // Not the token's id: a retry may come with a renewed token.
-            take(
+            update(
                     key,
                     token.key() == null
                             ? ""

@@ -5,7 +5,7 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
@@ -13,8 +13,8 @@ import io.taffrail.gateway.schema.RecordNames;
 import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
@@ -37,11 +37,12 @@ public final class RequestSchemas {
     private final KnownSchemas schemas;
     private final String topic;
     private final CallerAccess caller;
-    private @Nullable Remembered lastOfKeys;
-    private @Nullable Remembered lastOfValues;
+    private @Nullable CachedChoice lastOfKeys;
+    private @Nullable CachedChoice lastOfValues;
 
     /**
      * How a request specifies a schema. Every part is optional.
+     *
      * @param strategy the subject name strategy
      * @param text the schema itself, which is registered if necessary
      */
@@ -61,6 +62,7 @@ public final class RequestSchemas {
 
     /**
      * A resolved schema.
+     *
      * @param version its version in the subject, or null if the subject does not contain it
      */
     public record Chosen(
@@ -70,7 +72,7 @@ public final class RequestSchemas {
             @Nullable Integer version,
             DataEncoder encoder) {}
 
-    private record Remembered(Named named, Chosen chosen) {}
+    private record CachedChoice(Named named, Chosen chosen) {}
 
     /**
      * @param caller authorized to write to the topic, and possibly to others
@@ -83,10 +85,11 @@ public final class RequestSchemas {
 
     /**
      * The schema, or null if none is specified and the subject has none.
+     *
      * @throws ProblemException if the specified schema does not exist
      */
     public @Nullable Chosen choose(boolean isKey, Named named) {
-        Remembered last = isKey ? lastOfKeys : lastOfValues;
+        CachedChoice last = isKey ? lastOfKeys : lastOfValues;
         if (last != null && named.isFixed() && last.named().equals(named)) {
             return last.chosen();
         }
@@ -103,7 +106,7 @@ public final class RequestSchemas {
                             + ", but the request specifies "
                             + nameOf(named.type()));
         }
-        var found = new Remembered(named, chosen);
+        var found = new CachedChoice(named, chosen);
         if (isKey) {
             lastOfKeys = found;
         } else {
@@ -144,7 +147,7 @@ public final class RequestSchemas {
         if (found.isEmpty()) {
             return null;
         }
-        Remembered last = isKey ? lastOfKeys : lastOfValues;
+        CachedChoice last = isKey ? lastOfKeys : lastOfValues;
         if (last != null && last.named().equals(named) && last.chosen().id() == found.get().id()) {
             return last.chosen();
         }
@@ -167,13 +170,13 @@ public final class RequestSchemas {
         if (caller.scope() != null) {
             throw new ProblemException(
                     Problem.of(
-                            new Rejected(
+                            new Rejection(
                                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                                     "a browser token cannot register schemas: refer to a schema by its id")));
         }
         return switch (schemas.register(subject, type, text)) {
-            case Answer.Given<KnownSchema>(KnownSchema schema) -> chosen(subject, schema);
-            case Answer.Refused<KnownSchema>(Rejected why) -> {
+            case CallResult.Success<KnownSchema>(KnownSchema schema) -> chosen(subject, schema);
+            case CallResult.Failure<KnownSchema>(Rejection why) -> {
                 Problem problem = Problem.of(why);
                 throw problem.retryable()
                         ? new ProblemException(problem)
@@ -189,19 +192,19 @@ public final class RequestSchemas {
     /** A subject has the permissions of its topic. */
     private void require(Operation operation, String subject, @Nullable ParsedSchema added) {
         String owner = TopicSubjects.topicOf(subject);
-        Rejected objection =
-                owner.equals(topic) ? null : caller.objection(operation, ResourceKind.TOPIC, owner);
-        if (objection != null
+        Rejection rejection =
+                owner.equals(topic) ? null : caller.rejection(operation, ResourceKind.TOPIC, owner);
+        if (rejection != null
                 && (caller.now().isDenied(operation, ResourceKind.TOPIC, owner)
                         || !schemas.belongsTo(topic, subject, added))) {
-            throw new ProblemException(Problem.of(objection));
+            throw new ProblemException(Problem.of(rejection));
         }
     }
 
     private Chosen chosen(String subject, KnownSchema schema) {
         Integer version = null;
         if (schemas.versions(subject)
-                instanceof Answer.Given<SortedMap<Integer, KnownSchema>>(var versions)) {
+                instanceof CallResult.Success<SortedMap<Integer, KnownSchema>>(var versions)) {
             for (Map.Entry<Integer, KnownSchema> each : versions.entrySet()) {
                 version = each.getValue().id() == schema.id() ? each.getKey() : version;
             }

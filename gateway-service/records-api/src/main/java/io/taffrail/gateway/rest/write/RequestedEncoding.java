@@ -46,7 +46,7 @@ public record RequestedEncoding(RecordForm form) {
     }
 
     boolean areAbsent() {
-        return form.isDone();
+        return form.isEncoded();
     }
 
     NewRecord encode(NewRecord record) {

@@ -4,14 +4,14 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonStream;
-import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ public final class StreamWriter {
     private final BatchingProducer producer;
     private final CallerAccess sender;
     private final TopicImage topic;
-    private final Acks acks;
+    private final ProduceAcks acks;
     private final ReportWindow reports;
     private final IntConsumer recordsIn;
 
@@ -54,7 +54,7 @@ public final class StreamWriter {
             BatchingProducer producer,
             CallerAccess sender,
             TopicImage topic,
-            Acks acks,
+            ProduceAcks acks,
             ReportWindow reports,
             IntConsumer recordsIn) {
         this.topics = topics;
@@ -75,17 +75,17 @@ public final class StreamWriter {
      * @throws ProblemException if the sender has lost the permission to write
      */
     public void send(List<NewRecord> records) throws InterruptedException {
-        Rejected denied = sender.objection(Operation.WRITE, ResourceKind.TOPIC, topic.name());
+        Rejection denied = sender.rejection(Operation.WRITE, ResourceKind.TOPIC, topic.name());
         if (denied != null) {
             throw new ProblemException(Problem.of(denied));
         }
         int bytesMax = topics.recordBytesMax(topic.name());
         int from = 0;
         while (from < records.size() && isOpen()) {
-            if (producer.isCrowded()) {
+            if (producer.isHalfFull()) {
                 reports.awaitAll();
             }
-            int room = reports.awaitRoom(records.size() - from);
+            int room = reports.awaitSlots(records.size() - from);
             List<NewRecord> part = records.subList(from, from + room);
             producer.send(sender, topic, part, acks, bytesMax, reports, reports.expect(part));
             from += room;
@@ -96,8 +96,8 @@ public final class StreamWriter {
 
     /** Reports a record that cannot be parsed, in input order. The stream continues. */
     public void reject(Problem problem) throws InterruptedException {
-        if (reports.awaitRoom(1) > 0) {
-            reports.refused(reports.expect(List.of(ReportWindow.UNREADABLE)), problem);
+        if (reports.awaitSlots(1) > 0) {
+            reports.rejected(reports.expect(List.of(ReportWindow.UNREADABLE)), problem);
         }
     }
 

@@ -10,11 +10,11 @@ import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TransactionReader;
 import io.taffrail.gateway.transaction.TransactionResults;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 
@@ -37,23 +37,23 @@ public final class TransactionsServlet extends RouteServlet {
     private void post(HttpCall call) throws IOException, InterruptedException {
 
         CallerAccess caller = call.caller();
-        Rejected objection = caller.end();
-        if (objection == null) {
-            objection = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        Rejection rejection = caller.authenticationError();
+        if (rejection == null) {
+            rejection = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
         }
-        if (objection != null) {
-            throw new ProblemException(Problem.of(objection));
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
         }
         RequestKey key = RequestKey.of(call);
         try (Body body = pipeline.bodies().readText(call.request())) {
-            AtomicWrite asked = read(body.bytes());
+            AtomicWrite requested = read(body.bytes());
             if (key != null) {
-                key.take(body.bytes());
+                key.update(body.bytes());
             }
-            Places places = pipeline.transact(call, key, asked);
-            var out = new JsonBytes(64 + 96 * places.count());
+            RecordPositions positions = pipeline.transact(call, key, requested);
+            var out = new JsonBytes(64 + 96 * positions.count());
             out.raw((byte) '{');
-            TransactionResults.append(out, asked.records(), places);
+            TransactionResults.append(out, requested.records(), positions);
             out.ascii("}\n");
             call.send(200, "application/json", out.array(), out.size());
         }
@@ -70,19 +70,19 @@ public final class TransactionsServlet extends RouteServlet {
         }
         JsonObject records = null;
         JsonObject offsets = null;
-        var members = new JsonObject(body, 0, body.length);
-        while (members.next()) {
-            if (members.isNull()) {
+        var fields = new JsonObject(body, 0, body.length);
+        while (fields.next()) {
+            if (fields.isNull()) {
                 continue;
             }
-            switch (members.name()) {
-                case "records" -> records = members.member();
-                case "offsets" -> offsets = members.member();
+            switch (fields.name()) {
+                case "records" -> records = fields.field();
+                case "offsets" -> offsets = fields.field();
                 default ->
                         throw new ProblemException(
                                 Problem.unprocessable(
                                         "unknown field \""
-                                                + members.name()
+                                                + fields.name()
                                                 + "\" in a transaction: use records and offsets"));
             }
         }

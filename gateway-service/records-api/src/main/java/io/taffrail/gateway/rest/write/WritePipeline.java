@@ -9,8 +9,8 @@ import io.taffrail.gateway.body.TextBody;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
@@ -18,12 +18,12 @@ import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
-import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.AtomicWrite;
-import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.AtomicWriteValidator;
+import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +54,7 @@ public final class WritePipeline {
 
     private final TopicDirectory topics;
     private final BatchingProducer producer;
-    private final Admission admission;
+    private final AtomicWriteValidator validator;
     private final TransactionPool transactions;
     private final KeyedSender keyed;
     private final BodyReader bodies;
@@ -68,21 +68,22 @@ public final class WritePipeline {
     public WritePipeline(
             TopicDirectory topics,
             BatchingProducer producer,
-            Admission admission,
+            AtomicWriteValidator validator,
             TransactionPool transactions,
             KeyedSender keyed,
             BodyReader bodies,
             IntConsumer recordsIn) {
         this.topics = topics;
         this.producer = producer;
-        this.admission = admission;
+        this.validator = validator;
         this.transactions = transactions;
         this.keyed = keyed;
         this.bodies = bodies;
         this.memory = bodies.memory();
         this.storedBytesMax =
                 Math.max(
-                        bodies.bytesMax() + (long) Admission.RECORDS_MAX * RECORD_EXTRA_BYTES,
+                        bodies.bytesMax()
+                                + (long) AtomicWriteValidator.RECORDS_MAX * RECORD_EXTRA_BYTES,
                         memory.sending().bytesMax() / 2);
         this.recordsIn = recordsIn;
     }
@@ -96,13 +97,13 @@ public final class WritePipeline {
     }
 
     /** The current encoding of the topic's records. */
-    Answer<RecordForm> form(TopicImage topic) {
+    CallResult<RecordForm> form(TopicImage topic) {
         return producer.form(topic);
     }
 
     /** Sends records whose memory the caller has reserved, and does not wait for the results. */
     public AwaitedDeliveries send(
-            CallerAccess sender, TopicImage topic, List<NewRecord> records, Acks acks) {
+            CallerAccess sender, TopicImage topic, List<NewRecord> records, ProduceAcks acks) {
         var deliveries = new AwaitedDeliveries(records.size());
         int bytesMax = topics.recordBytesMax(topic.name());
         if (records.size() == 1) {
@@ -115,6 +116,7 @@ public final class WritePipeline {
 
     /**
      * Writes the only record of a request.
+     *
      * @param key the idempotency key, with the body in its fingerprint, or null
      * @param isAwaited false to report only an immediate rejection
      * @return null if the result was not awaited
@@ -125,7 +127,7 @@ public final class WritePipeline {
             @Nullable RequestKey key,
             TopicImage topic,
             Supplier<NewRecord> parser,
-            Acks acks,
+            ProduceAcks acks,
             boolean isAwaited)
             throws InterruptedException {
         if (key != null) {
@@ -134,7 +136,7 @@ public final class WritePipeline {
         NewRecord record = parser.get();
         AwaitedDeliveries delivery = send(call.caller(), topic, List.of(record), acks);
         RecordPosition position =
-                isAwaited || delivery.refusedCount() > 0
+                isAwaited || delivery.rejectedCount() > 0
                         ? RecordPosition.await(delivery, record)
                         : null;
         recordsIn.accept(1);
@@ -145,11 +147,12 @@ public final class WritePipeline {
      * Writes the records of a body, atomically if there is an idempotency key. A body with an
      * invalid record is rejected before any record is written. A long body is therefore parsed
      * twice, which costs less than holding all of its records.
+     *
      * @param key the idempotency key, with the body in its fingerprint, or null
      * @param topic called only when it is needed
      * @param body each call returns the records from the start
      * @param isAwaited false to return without outcomes, unless a record is already rejected or the
-     * body is long
+     *     body is long
      * @throws ProblemException if nothing was written
      */
     public Outcomes write(
@@ -157,7 +160,7 @@ public final class WritePipeline {
             @Nullable RequestKey key,
             Supplier<TopicImage> topic,
             Supplier<RecordSource> body,
-            Acks acks,
+            ProduceAcks acks,
             boolean isAwaited)
             throws InterruptedException {
         var outcomes = new Outcomes(memory);
@@ -185,7 +188,7 @@ public final class WritePipeline {
     public void stream(
             HttpCall call,
             TopicImage topic,
-            Acks acks,
+            ProduceAcks acks,
             ReportFormat format,
             StreamWriter.Parser parser)
             throws IOException, InterruptedException {
@@ -193,7 +196,7 @@ public final class WritePipeline {
         TextBody.requireKnownCharset(call.request());
         call.response().setStatus(200);
         call.response().setContentType(format.mediaType());
-        HttpCall.streams(call.response());
+        HttpCall.disableProxyBuffering(call.response());
         call.response().flushBuffer();
         var reports = new ReportWindow(call.response().getOutputStream(), format);
         Thread reporter = Thread.ofVirtual().name("reports-" + topic.name()).start(reports::run);
@@ -205,7 +208,7 @@ public final class WritePipeline {
                     new StreamWriter(
                             topics, producer, call.caller(), topic, acks, reports, recordsIn));
         } catch (ZipException e) {
-            reports.endWith(RequestBody.notAsEncoded(call.request()).problem());
+            reports.endWith(RequestBody.invalidEncoding(call.request()).problem());
         } catch (ProblemException e) {
             reports.endWith(e.problem());
         } finally {
@@ -216,20 +219,21 @@ public final class WritePipeline {
 
     /**
      * Atomically writes records to several topics and commits group offsets.
+     *
      * @param key the idempotency key, with the body in its fingerprint, or null
      */
-    Places transact(HttpCall call, @Nullable RequestKey key, AtomicWrite requested) {
+    RecordPositions transact(HttpCall call, @Nullable RequestKey key, AtomicWrite requested) {
         CallerAccess caller = call.caller();
         try (var expanded = expandedRecords()) {
             if (key != null) {
                 return keyed.send(
-                        call, key, requested, () -> admission.admit(caller, requested, expanded));
+                        call, key, requested, () -> validator.admit(caller, requested, expanded));
             }
-            AtomicWrite write = orProblem(admission.admit(caller, requested, expanded));
-            Places places = orProblem(transactions.write(write).join());
-            caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
-            recordsIn.accept(places.count());
-            return places;
+            AtomicWrite write = orProblem(validator.admit(caller, requested, expanded));
+            RecordPositions positions = orProblem(transactions.write(write).join());
+            caller.recordUsage(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+            recordsIn.accept(positions.count());
+            return positions;
         }
     }
 
@@ -239,7 +243,7 @@ public final class WritePipeline {
     }
 
     /** An idempotent write of records that are already encoded in that form. */
-    public Places writeOnce(
+    public RecordPositions writeOnce(
             HttpCall call,
             RequestKey key,
             TopicImage topic,
@@ -250,16 +254,16 @@ public final class WritePipeline {
                     call,
                     key,
                     topic,
-                    () -> admission.admit(call.caller(), topic, form, records.get(), expanded));
+                    () -> validator.admit(call.caller(), topic, form, records.get(), expanded));
         }
     }
 
     /**
      * @param found the topic before the upload, during which it may have been recreated
      * @param records may throw a {@link ProblemException}, which is ignored if the request is a
-     * retry
+     *     retry
      */
-    private Places writeOnce(
+    private RecordPositions writeOnce(
             HttpCall call, RequestKey key, TopicImage found, Supplier<List<NewRecord>> records) {
         TopicImage topic = orProblem(topics.refresh(found));
         try (var expanded = expandedRecords()) {
@@ -267,11 +271,11 @@ public final class WritePipeline {
                     call,
                     key,
                     topic,
-                    () -> admission.admit(call.caller(), topic, records.get(), expanded));
+                    () -> validator.admit(call.caller(), topic, records.get(), expanded));
         }
     }
 
-    private Places readAndWriteOnce(
+    private RecordPositions readAndWriteOnce(
             HttpCall call, RequestKey key, TopicImage topic, Supplier<RecordSource> body)
             throws InterruptedException {
         List<NewRecord> all = new ArrayList<>();
@@ -280,8 +284,8 @@ public final class WritePipeline {
         try {
             try {
                 RecordSource records = body.get();
-                heap = memory.sending().takeToGoOn(records.nextHeapBytes());
-                while (records.hasNext() && all.size() <= Admission.RECORDS_MAX) {
+                heap = memory.sending().takeInProgress(records.nextHeapBytes());
+                while (records.hasNext() && all.size() <= AtomicWriteValidator.RECORDS_MAX) {
                     heap.adjust(heap.bytes() + records.nextHeapBytes());
                     List<NewRecord> portion = records.next();
                     storedBytes = addStoredBytes(storedBytes, portion);
@@ -305,7 +309,7 @@ public final class WritePipeline {
                 heap.close();
             }
         }
-        try (var _ = memory.sending().takeToGoOn(HEAP_PER_STORED_BYTE * storedBytes)) {
+        try (var _ = memory.sending().takeInProgress(HEAP_PER_STORED_BYTE * storedBytes)) {
             return writeOnce(call, key, topic, () -> all);
         }
     }
@@ -327,14 +331,14 @@ public final class WritePipeline {
             CallerAccess sender,
             RecordSource records,
             Supplier<TopicImage> topic,
-            Acks acks,
+            ProduceAcks acks,
             boolean isAwaited,
             Outcomes outcomes)
             throws InterruptedException {
         if (!records.hasNext()) {
             return true;
         }
-        try (ReservedMemory _ = memory.sending().takeToGoOn(records.nextHeapBytes())) {
+        try (ReservedMemory _ = memory.sending().takeInProgress(records.nextHeapBytes())) {
             List<NewRecord> first = records.next();
             if (records.hasNext()) {
                 return false;
@@ -346,7 +350,7 @@ public final class WritePipeline {
 
     private void readToTheEnd(RecordSource records) throws InterruptedException {
         while (records.hasNext()) {
-            try (ReservedMemory _ = memory.sending().takeToGoOn(records.nextHeapBytes())) {
+            try (ReservedMemory _ = memory.sending().takeInProgress(records.nextHeapBytes())) {
                 records.next();
             }
             // Nothing here blocks, so without a yield this virtual thread would delay all others.
@@ -358,17 +362,17 @@ public final class WritePipeline {
             CallerAccess sender,
             RecordSource records,
             TopicImage topic,
-            Acks acks,
+            ProduceAcks acks,
             Outcomes outcomes)
             throws InterruptedException {
-        Rejected forAll = null;
+        Rejection forAll = null;
         while (records.hasNext()) {
-            try (ReservedMemory _ = memory.sending().takeToGoOn(records.nextHeapBytes())) {
+            try (ReservedMemory _ = memory.sending().takeInProgress(records.nextHeapBytes())) {
                 List<NewRecord> portion = records.next();
                 if (forAll == null) {
                     forAll = sendPortion(sender, portion, topic, acks, true, outcomes);
                 } else {
-                    outcomes.addRefused(portion.size(), forAll);
+                    outcomes.addRejected(portion.size(), forAll);
                 }
             }
         }
@@ -376,26 +380,26 @@ public final class WritePipeline {
 
     /**
      * @return the error, if all records were rejected and it is retriable: each additional portion
-     * would wait just as long
+     *     would wait just as long
      */
-    private @Nullable Rejected sendPortion(
+    private @Nullable Rejection sendPortion(
             CallerAccess sender,
             List<NewRecord> records,
             TopicImage topic,
-            Acks acks,
+            ProduceAcks acks,
             boolean isAwaited,
             Outcomes outcomes)
             throws InterruptedException {
         AwaitedDeliveries deliveries = send(sender, topic, records, acks);
-        if (!isAwaited && deliveries.refusedCount() == 0) {
+        if (!isAwaited && deliveries.rejectedCount() == 0) {
             recordsIn.accept(records.size());
             return null;
         }
         deliveries.await();
-        int refusedCount = deliveries.refusedCount();
-        recordsIn.accept(records.size() - refusedCount);
+        int rejectedCount = deliveries.rejectedCount();
+        recordsIn.accept(records.size() - rejectedCount);
         outcomes.add(records, deliveries);
-        Rejected last = refusedCount < records.size() ? null : outcomes.lastRefusal();
+        Rejection last = rejectedCount < records.size() ? null : outcomes.lastRejection();
         return last != null && Problem.of(last).retryable() ? last : null;
     }
 }

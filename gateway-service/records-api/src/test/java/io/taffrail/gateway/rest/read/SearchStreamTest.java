@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.consume.OpenStreams;
-import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.Spool;
@@ -64,7 +64,8 @@ class SearchStreamTest {
                     }
                 };
 
-        assertThatThrownBy(stream.start(out)::join).hasCauseInstanceOf(IncompleteAnswer.class);
+        assertThatThrownBy(stream.start(out)::join)
+                .hasCauseInstanceOf(IncompleteResponseException.class);
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains("deleted and recreated")
                 .hasLineCount(1);
@@ -75,7 +76,7 @@ class SearchStreamTest {
         createTopic(3);
         var stream = stream();
         for (int i = 0; i < Searches.COUNT_MAX; i++) {
-            stream.releaseWhenStalled(searches.enter());
+            stream.releaseWhenStalled(searches.tryAcquire());
         }
         var out =
                 new ByteArrayOutputStream() {
@@ -88,8 +89,8 @@ class SearchStreamTest {
         stream.start(out).join();
 
         assertThat(out.toString(StandardCharsets.UTF_8).strip()).hasLineCount(2);
-        assertThat(searches.enter()).isNotNull();
-        assertThat(searches.enter()).isNull();
+        assertThat(searches.tryAcquire()).isNotNull();
+        assertThat(searches.tryAcquire()).isNull();
     }
 
     private SearchStream stream() {
@@ -106,7 +107,7 @@ class SearchStreamTest {
                         Long.MAX_VALUE,
                         Isolation.COMMITTED,
                         Map.of());
-        var right = new ReadRight(CallerAccess.unlimited(), List.of("orders"), null);
+        var right = new ReadPermission(CallerAccess.unlimited(), List.of("orders"), null);
         return new SearchStream(
                 services,
                 right,
@@ -121,7 +122,7 @@ class SearchStreamTest {
         for (int i = 0; i < records; i++) {
             var writer = new BatchWriter(Compression.NONE, 10_000);
             writer.append(1000, null, new byte[] {'1'}, List.of());
-            cluster.produce(ORDERS, writer.build(), Acks.ALL, 1000).join();
+            cluster.produce(ORDERS, writer.build(), ProduceAcks.ALL, 1000).join();
         }
     }
 }

@@ -15,8 +15,8 @@ class TimeMergeTest {
         Upcoming second = upcoming(1, 2, 5, 7);
         var merge = new TimeMerge(List.of(first, second));
         List<Integer> order = new ArrayList<>();
-        for (Upcoming wanted = merge.wanted(); wanted != null; wanted = merge.wanted()) {
-            merge.giveBack(wanted);
+        for (Upcoming wanted = merge.nextToScan(); wanted != null; wanted = merge.nextToScan()) {
+            merge.requeue(wanted);
         }
         while (merge.choose()) {
             order.add(merge.chosen().getLast().partition());
@@ -26,24 +26,24 @@ class TimeMergeTest {
     }
 
     @Test
-    void asksForMoreOfAPartitionBeforeItsNextRecordCouldBeMissed() {
+    void requestsMoreOfAPartitionBeforeItsNextRecordCouldBeMissed() {
         var long1 = upcoming(0, 1, 9);
         var short1 = new Upcoming(1, 40);
         short1.add(40, 2, 10);
-        short1.lookedUpTo(41, false);
+        short1.scannedUpTo(41, false);
         var merge = new TimeMerge(List.of(long1, short1));
-        merge.giveBack(wanted(merge));
-        merge.giveBack(wanted(merge));
+        merge.requeue(wanted(merge));
+        merge.requeue(wanted(merge));
         assertThat(merge.choose()).isTrue();
-        assertThat(merge.wanted()).isNull();
+        assertThat(merge.nextToScan()).isNull();
         assertThat(merge.choose()).isTrue();
-        assertThat(merge.wanted()).isSameAs(short1);
+        assertThat(merge.nextToScan()).isSameAs(short1);
         assertThat(short1.position()).isEqualTo(41);
         assertThat(long1.position()).isEqualTo(1);
     }
 
     private static Upcoming wanted(TimeMerge merge) {
-        Upcoming wanted = merge.wanted();
+        Upcoming wanted = merge.nextToScan();
         assertThat(wanted).isNotNull();
         return wanted;
     }
@@ -53,7 +53,7 @@ class TimeMergeTest {
         for (int i = 0; i < times.length; i++) {
             upcoming.add(i, times[i], 10);
         }
-        upcoming.lookedUpTo(times.length, true);
+        upcoming.scannedUpTo(times.length, true);
         return upcoming;
     }
 }

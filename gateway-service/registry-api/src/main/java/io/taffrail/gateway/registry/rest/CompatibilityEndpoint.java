@@ -8,9 +8,9 @@ import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.format.ParsedSchema;
-import io.taffrail.schema.rules.Comparison;
+import io.taffrail.schema.rules.CompatibilityCheck;
 import io.taffrail.schema.rules.Parsing;
-import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.SchemaLookup;
 import io.taffrail.schema.rules.SchemaRequest;
 import io.taffrail.schema.rules.Scope;
@@ -27,30 +27,31 @@ final class CompatibilityEndpoint {
 
     private final Registry registry;
     private final Parsing parsing;
-    private final RequestReader requests;
+    private final RegistryRequestReader requests;
 
-    CompatibilityEndpoint(Registry registry, Parsing parsing, RequestReader requests) {
+    CompatibilityEndpoint(Registry registry, Parsing parsing, RegistryRequestReader requests) {
         this.registry = registry;
         this.parsing = parsing;
         this.requests = requests;
     }
 
-    JsonNode check(Scoped request) throws IOException, InterruptedException {
+    JsonNode check(RegistryRequest request) throws IOException, InterruptedException {
         boolean isForAll = request.size() == 4;
         Integer version = isForAll ? null : request.version(4);
         RegistryImage image = registry.current();
         Subject subject = request.subject(2, image);
-        RegistryRights.require(request, Operation.DESCRIBE, subject.text());
+        RegistryPermissions.require(request, Operation.DESCRIBE, subject.text());
         SchemaRequest wanted = requests.schema(request, subject);
         ParsedSchema next =
                 new SchemaLookup(parsing).parse(image, subject, wanted, request.flag("normalize"));
         List<RegisteredSchema> before = before(image, subject.text(), isForAll, version);
         SubjectConfig config = Scope.config(image, subject.text());
         DataContract contract = wanted.contract().inherit(image.latest(subject.text()), config);
-        List<String> objections =
-                new Comparison(parsing).objections(image, next, contract, before, config);
+        List<String> incompatibilities =
+                new CompatibilityCheck(parsing)
+                        .incompatibilities(image, next, contract, before, config);
 
-        return json(objections, request.flag("verbose"));
+        return json(incompatibilities, request.flag("verbose"));
     }
 
     private static List<RegisteredSchema> before(
@@ -66,22 +67,24 @@ final class CompatibilityEndpoint {
             return all.isEmpty() ? all : List.of(all.getLast());
         }
         if (all.isEmpty()) {
-            throw Refusal.unknownSubject(subject);
+            throw RegistryException.unknownSubject(subject);
         }
         return all.stream()
                 .filter(each -> each.version() == version)
                 .findFirst()
                 .map(List::of)
-                .orElseThrow(() -> Refusal.unknownVersion(version));
+                .orElseThrow(() -> RegistryException.unknownVersion(version));
     }
 
-    private static JsonNode json(List<String> objections, boolean isVerbose) {
-        ObjectNode answer =
-                JsonNodeFactory.instance.objectNode().put("is_compatible", objections.isEmpty());
+    private static JsonNode json(List<String> incompatibilities, boolean isVerbose) {
+        ObjectNode response =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("is_compatible", incompatibilities.isEmpty());
         if (isVerbose) {
-            ArrayNode messages = answer.putArray("messages");
-            objections.forEach(messages::add);
+            ArrayNode messages = response.putArray("messages");
+            incompatibilities.forEach(messages::add);
         }
-        return answer;
+        return response;
     }
 }

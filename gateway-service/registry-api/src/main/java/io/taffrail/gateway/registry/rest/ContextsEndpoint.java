@@ -20,20 +20,20 @@ final class ContextsEndpoint {
         this.registry = registry;
     }
 
-    JsonNode list(Scoped request) {
+    JsonNode list(RegistryRequest request) {
         String prefix = request.call().query("contextPrefix", "");
-        ArrayNode answer = JsonNodeFactory.instance.arrayNode();
+        ArrayNode response = JsonNodeFactory.instance.arrayNode();
         request.page(
                         SchemaLookup.contexts(registry.current()).stream()
                                 .filter(each -> each.startsWith(prefix)))
-                .forEach(answer::add);
-        return answer;
+                .forEach(response::add);
+        return response;
     }
 
-    JsonNode delete(Scoped request) {
+    JsonNode delete(RegistryRequest request) {
         HttpCall call = request.call();
         String context = request.context();
-        RegistryRights.require(request, Operation.ALTER, null);
+        RegistryPermissions.require(request, Operation.ALTER, null);
         return StringNode.valueOf(
                 PlannedChange.apply(
                         registry,

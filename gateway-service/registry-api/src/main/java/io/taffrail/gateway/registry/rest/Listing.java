@@ -13,13 +13,13 @@ final class Listing {
 
     private static final String ANY_CONTEXT = ":*:";
 
-    private final Scoped request;
+    private final RegistryRequest request;
     private final String context;
     private final String prefix;
     private final boolean hasDeleted;
     private final boolean isDeletedOnly;
 
-    Listing(Scoped request) {
+    Listing(RegistryRequest request) {
         this.request = request;
         boolean isDefault = request.context().equals(Subject.DEFAULT_CONTEXT);
         this.prefix = request.call().query("subjectPrefix", isDefault ? ANY_CONTEXT : "");
@@ -61,7 +61,7 @@ final class Listing {
     private Stream<String> found(RegistryImage image) {
         return image.subjects().stream()
                 .filter(this::isWanted)
-                .filter(subject -> RegistryRights.maySee(request, subject));
+                .filter(subject -> RegistryPermissions.maySee(request, subject));
     }
 
     private boolean isWanted(String text) {

@@ -5,7 +5,7 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.plan.Plan;
 import io.taffrail.schema.RegistryImage;
-import io.taffrail.schema.rules.Change;
+import io.taffrail.schema.rules.RegistryChange;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -23,7 +23,7 @@ final class PlannedChange {
     static <T> T apply(
             Registry registry,
             HttpCall call,
-            Change<T> change,
+            RegistryChange<T> change,
             BiFunction<RegistryImage, T, Plan> plan) {
         PlanRequest request = PlanRequest.of(call.request());
         if (request.isDryRun()) {
@@ -36,11 +36,11 @@ final class PlannedChange {
         // The change is decided on the registry's loop, which must not throw for a stale plan.
         Planned<T> decided =
                 registry.change((image, nowMs) -> {
-                    Change.Decision<T> decision = change.decide(image, nowMs);
-                    Plan current = plan.apply(image, decision.answer());
-                    return new Change.Decision<>(
+                    RegistryChange.Decision<T> decision = change.decide(image, nowMs);
+                    Plan current = plan.apply(image, decision.result());
+                    return new RegistryChange.Decision<>(
                             current.id().equals(request.planId()) ? decision.entries() : List.of(),
-                            new Planned<>(current, decision.answer()));
+                            new Planned<>(current, decision.result()));
                 });
         request.verify(decided.plan());
         return decided.result();

@@ -8,7 +8,7 @@ import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.rules.Parsing;
-import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.RegistryException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class RegistryServlet extends RouteServlet {
 
     @FunctionalInterface
     private interface Endpoint {
-        JsonNode handle(Scoped request) throws IOException, InterruptedException;
+        JsonNode handle(RegistryRequest request) throws IOException, InterruptedException;
     }
 
     /**
@@ -51,7 +51,7 @@ public final class RegistryServlet extends RouteServlet {
      */
     public RegistryServlet(Registry registry, Parsing parsing, BodyReader bodies, String version) {
         this.registry = registry;
-        var requests = new RequestReader(bodies);
+        var requests = new RegistryRequestReader(bodies);
         var subjects = new SubjectsEndpoint(registry, parsing, requests);
         var schemas = new SchemasEndpoint(registry, parsing);
         var settings = new SettingsEndpoint(registry, requests);
@@ -86,23 +86,23 @@ public final class RegistryServlet extends RouteServlet {
         on(
                 name,
                 (call, path) -> {
-                    Unsupported.rejectParameters(call);
+                    UnsupportedFeatures.rejectParameters(call);
                     try {
                         byte[] body =
                                 bytes(
                                         endpoint.handle(
-                                                new Scoped(
+                                                new RegistryRequest(
                                                         registry,
                                                         call,
                                                         context(call),
                                                         path.segments())));
                         call.send(200, mediaType(call.request()), body, body.length);
-                    } catch (Refusal refusal) {
+                    } catch (RegistryException rejection) {
                         fail(
                                 call.request(),
                                 call.response(),
-                                refusal.code(),
-                                String.valueOf(refusal.getMessage()));
+                                rejection.code(),
+                                String.valueOf(rejection.getMessage()));
                     }
                 });
     }
@@ -114,7 +114,7 @@ public final class RegistryServlet extends RouteServlet {
         }
         String context = Subject.parseContext(path.get(1));
         if (context == null) {
-            throw Refusal.invalidSubject(path.get(1));
+            throw RegistryException.invalidSubject(path.get(1));
         }
         return context;
     }
@@ -130,7 +130,7 @@ public final class RegistryServlet extends RouteServlet {
     /** The endpoints check the permission, because it applies to the topic behind an alias. */
     @Override
     protected void authorize(HttpCall call, RouteMatch path) {
-        RegistryRights.requireUser(call.caller());
+        RegistryPermissions.requireUser(call.caller());
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.rules.Parsing;
-import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.SchemaLookup;
 import java.util.List;
 import java.util.UUID;
@@ -31,23 +31,25 @@ final class SchemasEndpoint {
         this.parsing = parsing;
     }
 
-    JsonNode list(Scoped request) {
-        ArrayNode answer = NODES.arrayNode();
+    JsonNode list(RegistryRequest request) {
+        ArrayNode response = NODES.arrayNode();
         RegistryImage image = registry.current();
-        var answers = new SchemaAnswers(request, parsing, image);
-        new Listing(request).schemas(image).forEach(schema -> answer.add(answers.version(schema)));
-        return answer;
+        var responses = new SchemaResponses(request, parsing, image);
+        new Listing(request)
+                .schemas(image)
+                .forEach(schema -> response.add(responses.version(schema)));
+        return response;
     }
 
     static JsonNode types() {
-        ArrayNode answer = NODES.arrayNode();
+        ArrayNode response = NODES.arrayNode();
         for (SchemaType type : List.of(SchemaType.JSON, SchemaType.PROTOBUF, SchemaType.AVRO)) {
-            answer.add(type.name());
+            response.add(type.name());
         }
-        return answer;
+        return response;
     }
 
-    JsonNode byId(Scoped request) {
+    JsonNode byId(RegistryRequest request) {
         int id = request.id(2);
         RegistryImage image = registry.known();
         RegisteredSchema schema = SchemaLookup.byId(image, id, request.querySubject(image));
@@ -57,29 +59,29 @@ final class SchemasEndpoint {
             schema = SchemaLookup.byId(image, id, request.querySubject(image));
         }
         if (schema == null) {
-            throw Refusal.unknownSchema(id);
+            throw RegistryException.unknownSchema(id);
         }
         return switch (request.segment(3)) {
             case "" ->
                     withHighestId(
                             request,
                             image,
-                            new SchemaAnswers(request, parsing, image).ofId(schema));
-            case "schema" -> new SchemaAnswers(request, parsing, image).alone(schema);
-            case "subjects" -> subjects(request, places(request, image, schema));
-            default -> versions(request.page(places(request, image, schema).stream()));
+                            new SchemaResponses(request, parsing, image).ofId(schema));
+            case "schema" -> new SchemaResponses(request, parsing, image).schemaOnly(schema);
+            case "subjects" -> subjects(request, matchingVersions(request, image, schema));
+            default -> versions(request.page(matchingVersions(request, image, schema).stream()));
         };
     }
 
     private static ObjectNode withHighestId(
-            Scoped request, RegistryImage image, ObjectNode answer) {
+            RegistryRequest request, RegistryImage image, ObjectNode response) {
         return request.flag("fetchMaxId")
-                ? answer.put("maxId", image.lastId(request.context()))
-                : answer;
+                ? response.put("maxId", image.lastId(request.context()))
+                : response;
     }
 
-    private static List<RegisteredSchema> places(
-            Scoped request, RegistryImage image, RegisteredSchema schema) {
+    private static List<RegisteredSchema> matchingVersions(
+            RegistryRequest request, RegistryImage image, RegisteredSchema schema) {
         boolean isDeletedToo = request.flag("deleted");
         Subject subject = request.querySubject(image);
         return image.versionsOf(Subject.parse(schema.subject()).context(), schema.id()).stream()
@@ -88,25 +90,25 @@ final class SchemasEndpoint {
                         subject == null
                                 || subject.name().isEmpty()
                                 || Subject.parse(each.subject()).name().equals(subject.name()))
-                .filter(each -> RegistryRights.maySee(request, each.subject()))
+                .filter(each -> RegistryPermissions.maySee(request, each.subject()))
                 .toList();
     }
 
-    private static JsonNode subjects(Scoped request, List<RegisteredSchema> places) {
-        ArrayNode answer = NODES.arrayNode();
-        request.page(places.stream().map(RegisteredSchema::subject).distinct())
-                .forEach(answer::add);
-        return answer;
+    private static JsonNode subjects(RegistryRequest request, List<RegisteredSchema> matches) {
+        ArrayNode response = NODES.arrayNode();
+        request.page(matches.stream().map(RegisteredSchema::subject).distinct())
+                .forEach(response::add);
+        return response;
     }
 
-    private static JsonNode versions(List<RegisteredSchema> places) {
-        ArrayNode answer = NODES.arrayNode();
-        places.forEach(each ->
-                answer.addObject().put("subject", each.subject()).put("version", each.version()));
-        return answer;
+    private static JsonNode versions(List<RegisteredSchema> matches) {
+        ArrayNode response = NODES.arrayNode();
+        matches.forEach(each ->
+                response.addObject().put("subject", each.subject()).put("version", each.version()));
+        return response;
     }
 
-    JsonNode byGuid(Scoped request) {
+    JsonNode byGuid(RegistryRequest request) {
         UUID guid = guid(request.segment(2));
         RegistryImage image = registry.current();
         ArrayNode ids = NODES.arrayNode();
@@ -119,18 +121,18 @@ final class SchemasEndpoint {
             }
         }
         if (any == null) {
-            throw Refusal.unknownSchema(request.segment(2));
+            throw RegistryException.unknownSchema(request.segment(2));
         }
         return request.segment(3).equals("ids")
                 ? ids
-                : new SchemaAnswers(request, parsing, image).ofId(any);
+                : new SchemaResponses(request, parsing, image).ofId(any);
     }
 
     private static UUID guid(String text) {
         try {
             return UUID.fromString(text);
         } catch (IllegalArgumentException e) {
-            throw Refusal.unknownSchema(text);
+            throw RegistryException.unknownSchema(text);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.taffrail.schema.Mode;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
-import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.Scope;
 import io.taffrail.schema.rules.SettingChanges;
 import java.io.IOException;
@@ -22,19 +22,19 @@ import tools.jackson.databind.node.ObjectNode;
 final class SettingsEndpoint {
 
     private final Registry registry;
-    private final RequestReader requests;
+    private final RegistryRequestReader requests;
 
-    SettingsEndpoint(Registry registry, RequestReader requests) {
+    SettingsEndpoint(Registry registry, RegistryRequestReader requests) {
         this.registry = registry;
         this.requests = requests;
     }
 
-    JsonNode config(Scoped request) throws IOException, InterruptedException {
+    JsonNode config(RegistryRequest request) throws IOException, InterruptedException {
         String subject = subject(request);
         if (request.isMethod("GET")) {
             return json(readConfig(request, subject));
         }
-        RegistryRights.require(request, Operation.ALTER_CONFIGS, subject);
+        RegistryPermissions.require(request, Operation.ALTER_CONFIGS, subject);
         if (request.isMethod("DELETE")) {
             return json(
                     PlannedChange.apply(
@@ -47,10 +47,11 @@ final class SettingsEndpoint {
         String alias = wanted.alias();
         if (alias != null && !alias.isEmpty()) {
             if (isContext(subject)) {
-                throw Refusal.notPermitted("Only a subject can have an alias: use /config/SUBJECT");
+                throw RegistryException.notPermitted(
+                        "Only a subject can have an alias: use /config/SUBJECT");
             }
             if (isContext(alias)) {
-                throw Refusal.invalidSubject(alias);
+                throw RegistryException.invalidSubject(alias);
             }
             requireValid(alias);
         }
@@ -76,19 +77,19 @@ final class SettingsEndpoint {
     }
 
     /** Null for the whole registry. */
-    private static @Nullable String subject(Scoped request) {
+    private static @Nullable String subject(RegistryRequest request) {
         String subject = request.subject(1).text();
         return subject.isEmpty() ? null : subject;
     }
 
-    private SubjectConfig readConfig(Scoped request, @Nullable String subject) {
+    private SubjectConfig readConfig(RegistryRequest request, @Nullable String subject) {
         RegistryImage image = registry.current();
         if (request.flag("defaultToGlobal")) {
             return Scope.config(image, subject);
         }
         SubjectConfig own = Scope.ownConfig(image, subject);
         if (own == null) {
-            throw Refusal.noCompatibility(String.valueOf(subject));
+            throw RegistryException.noCompatibility(String.valueOf(subject));
         }
         return own;
     }
@@ -99,20 +100,20 @@ final class SettingsEndpoint {
 
     /** Echoes the request, in which the level has a different name than in a read response. */
     private static JsonNode echo(SubjectConfig config) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
         Compatibility level = config.compatibility();
         if (level != null) {
-            answer.put("compatibility", level.name());
+            response.put("compatibility", level.name());
         }
-        return ConfigJson.write(answer, config.with(null));
+        return ConfigJson.write(response, config.with(null));
     }
 
-    JsonNode mode(Scoped request) throws IOException, InterruptedException {
+    JsonNode mode(RegistryRequest request) throws IOException, InterruptedException {
         String subject = subject(request);
         if (request.isMethod("GET")) {
             return json(readMode(request, subject));
         }
-        RegistryRights.require(request, Operation.ALTER_CONFIGS, subject);
+        RegistryPermissions.require(request, Operation.ALTER_CONFIGS, subject);
         if (request.isMethod("DELETE") && request.flag("recursive") && isContext(subject)) {
             String context = request.subject(1).context();
             return json(
@@ -138,10 +139,10 @@ final class SettingsEndpoint {
                             SettingChanges.withoutMode(subject),
                             (image, _) -> modePlan(image, subject, null)));
         }
-        String name = requests.member(request.call(), "mode");
+        String name = requests.textField(request.call(), "mode");
         Mode wanted = Mode.parse(name);
         if (wanted == null) {
-            throw Refusal.invalidMode(name);
+            throw RegistryException.invalidMode(name);
         }
         if (subject != null && !Subject.parse(subject).name().isEmpty()) {
             requireValid(subject);
@@ -173,18 +174,18 @@ final class SettingsEndpoint {
 
     private static void requireValid(String subject) {
         if (!Subject.parse(subject).isValid()) {
-            throw Refusal.invalidSubject(subject);
+            throw RegistryException.invalidSubject(subject);
         }
     }
 
-    private Mode readMode(Scoped request, @Nullable String subject) {
+    private Mode readMode(RegistryRequest request, @Nullable String subject) {
         RegistryImage image = registry.current();
         if (request.flag("defaultToGlobal")) {
             return Scope.mode(image, subject);
         }
         Mode own = Scope.ownMode(image, subject);
         if (own == null) {
-            throw Refusal.noMode(String.valueOf(subject));
+            throw RegistryException.noMode(String.valueOf(subject));
         }
         return own;
     }

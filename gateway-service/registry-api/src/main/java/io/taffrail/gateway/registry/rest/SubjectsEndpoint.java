@@ -11,9 +11,9 @@ import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.rules.Deletions;
 import io.taffrail.schema.rules.Parsing;
-import io.taffrail.schema.rules.Refusal;
-import io.taffrail.schema.rules.Registration;
+import io.taffrail.schema.rules.RegistryException;
 import io.taffrail.schema.rules.SchemaLookup;
+import io.taffrail.schema.rules.SchemaRegistration;
 import io.taffrail.schema.rules.SchemaRequest;
 import java.io.IOException;
 import java.util.List;
@@ -30,15 +30,15 @@ final class SubjectsEndpoint {
 
     private final Registry registry;
     private final Parsing parsing;
-    private final RequestReader requests;
+    private final RegistryRequestReader requests;
 
-    SubjectsEndpoint(Registry registry, Parsing parsing, RequestReader requests) {
+    SubjectsEndpoint(Registry registry, Parsing parsing, RegistryRequestReader requests) {
         this.registry = registry;
         this.parsing = parsing;
         this.requests = requests;
     }
 
-    JsonNode list(Scoped request) {
+    JsonNode list(RegistryRequest request) {
         RegistryImage image = registry.current();
         boolean isVerbose = request.flag("verbose");
         ArrayNode subjects = NODES.arrayNode();
@@ -53,12 +53,12 @@ final class SubjectsEndpoint {
     }
 
     /** Looks up the version under which a schema is registered. */
-    JsonNode lookUp(Scoped request) throws IOException, InterruptedException {
+    JsonNode lookUp(RegistryRequest request) throws IOException, InterruptedException {
         RegistryImage image = registry.current();
         Subject subject = request.subject(1, image);
-        RegistryRights.require(request, Operation.DESCRIBE, subject.text());
+        RegistryPermissions.require(request, Operation.DESCRIBE, subject.text());
         SchemaRequest wanted = requests.schema(request, subject);
-        return new SchemaAnswers(request, parsing, image)
+        return new SchemaResponses(request, parsing, image)
                 .version(
                         new SchemaLookup(parsing)
                                 .find(
@@ -69,9 +69,9 @@ final class SubjectsEndpoint {
                                         request.flag("deleted")));
     }
 
-    JsonNode deleteSubject(Scoped request) {
+    JsonNode deleteSubject(RegistryRequest request) {
         String subject = request.subject(1, registry.current()).text();
-        RegistryRights.require(request, Operation.DELETE, subject);
+        RegistryPermissions.require(request, Operation.DELETE, subject);
         boolean isPermanent = request.flag("permanent");
         return numbers(
                 PlannedChange.apply(
@@ -101,19 +101,19 @@ final class SubjectsEndpoint {
     }
 
     private static ArrayNode numbers(List<Integer> numbers) {
-        ArrayNode answer = NODES.arrayNode();
-        numbers.forEach(answer::add);
-        return answer;
+        ArrayNode response = NODES.arrayNode();
+        numbers.forEach(response::add);
+        return response;
     }
 
-    JsonNode versions(Scoped request) {
+    JsonNode versions(RegistryRequest request) {
         RegistryImage image = registry.current();
         String subject = visible(request, image);
         boolean isDeletedOnly = request.flag("deletedOnly");
         boolean isDeletedNegative = request.flag("deletedAsNegative");
         boolean hasDeleted = isDeletedOnly || isDeletedNegative || request.flag("deleted");
         if (image.versions(subject).isEmpty() || !hasDeleted && !image.hasSubject(subject)) {
-            throw Refusal.unknownSubject(subject);
+            throw RegistryException.unknownSubject(subject);
         }
         return numbers(
                 request.page(
@@ -125,23 +125,24 @@ final class SubjectsEndpoint {
                                                 : each.version())));
     }
 
-    private String visible(Scoped request, RegistryImage image) {
+    private String visible(RegistryRequest request, RegistryImage image) {
         String subject = request.subject(1, image).text();
-        RegistryRights.require(request, Operation.DESCRIBE, subject);
+        RegistryPermissions.require(request, Operation.DESCRIBE, subject);
         return subject;
     }
 
-    JsonNode register(Scoped request) throws IOException, InterruptedException {
+    JsonNode register(RegistryRequest request) throws IOException, InterruptedException {
         HttpCall call = request.call();
         Subject subject = request.subject(1, registry.current());
-        RegistryRights.require(request, Operation.WRITE, subject.text());
+        RegistryPermissions.require(request, Operation.WRITE, subject.text());
         SchemaRequest wanted = requests.schema(request, subject);
         if (wanted.id() != null && wanted.id() >= 0) {
             // Ids are shared by all subjects of a context.
-            RegistryRights.require(request, Operation.ALTER_CONFIGS, null);
+            RegistryPermissions.require(request, Operation.ALTER_CONFIGS, null);
         }
-        var registration = new Registration(parsing, subject, wanted, request.flag("normalize"));
-        RegistryRights.requireFor(
+        var registration =
+                new SchemaRegistration(parsing, subject, wanted, request.flag("normalize"));
+        RegistryPermissions.requireFor(
                 request, subject.text(), () -> registry.validate(registry.known(), registration));
         var before = registry.known().versions(subject.text());
         RegisteredSchema registered = registry.change(registration);
@@ -149,19 +150,19 @@ final class SubjectsEndpoint {
         if (registered.equals(before.get(registered.version()))) {
             PlanRequest.markUnchanged(call.request());
         }
-        return new SchemaAnswers(request, parsing, registry.image()).version(registered);
+        return new SchemaResponses(request, parsing, registry.image()).version(registered);
     }
 
-    JsonNode version(Scoped request) {
+    JsonNode version(RegistryRequest request) {
         RegistryImage image = registry.current();
-        return new SchemaAnswers(request, parsing, image)
+        return new SchemaResponses(request, parsing, image)
                 .version(find(request, image, request.flag("deleted")));
     }
 
-    JsonNode deleteVersion(Scoped request) {
+    JsonNode deleteVersion(RegistryRequest request) {
         Integer version = request.version(3);
         String subject = request.subject(1, registry.current()).text();
-        RegistryRights.require(request, Operation.DELETE, subject);
+        RegistryPermissions.require(request, Operation.DELETE, subject);
         boolean isPermanent = request.flag("permanent");
         return IntNode.valueOf(
                 PlannedChange.apply(
@@ -172,7 +173,8 @@ final class SubjectsEndpoint {
                                 deletion(before, subject, List.of(deleted), isPermanent)));
     }
 
-    private RegisteredSchema find(Scoped request, RegistryImage image, boolean isDeletedToo) {
+    private RegisteredSchema find(
+            RegistryRequest request, RegistryImage image, boolean isDeletedToo) {
         Integer version = request.version(3);
         String subject = visible(request, image);
         RegisteredSchema found =
@@ -183,21 +185,21 @@ final class SubjectsEndpoint {
         boolean isKnown =
                 isDeletedToo ? !image.versions(subject).isEmpty() : image.hasSubject(subject);
         throw isKnown && version != null
-                ? Refusal.unknownVersion(version)
-                : Refusal.unknownSubject(subject);
+                ? RegistryException.unknownVersion(version)
+                : RegistryException.unknownSubject(subject);
     }
 
-    JsonNode schema(Scoped request) {
+    JsonNode schema(RegistryRequest request) {
         RegistryImage image = registry.current();
-        return new SchemaAnswers(request, parsing, image)
-                .alone(find(request, image, request.flag("deleted")));
+        return new SchemaResponses(request, parsing, image)
+                .schemaOnly(find(request, image, request.flag("deleted")));
     }
 
-    JsonNode referencedBy(Scoped request) {
+    JsonNode referencedBy(RegistryRequest request) {
         RegistryImage image = registry.current();
         return numbers(
                 request.page(
-                        image.usersOf(find(request, image, true)).stream()
+                        image.referrersOf(find(request, image, true)).stream()
                                 .filter(user -> !user.isDeleted())
                                 .map(RegisteredSchema::id)
                                 .distinct()
@@ -205,11 +207,11 @@ final class SubjectsEndpoint {
     }
 
     /** The newest version whose metadata has the given properties. */
-    JsonNode latestWith(Scoped request) {
+    JsonNode latestWith(RegistryRequest request) {
         RegistryImage image = registry.current();
         String subject = visible(request, image);
         if (!image.hasSubject(subject)) {
-            throw Refusal.unknownSubject(subject);
+            throw RegistryException.unknownSubject(subject);
         }
         List<String> keys = request.call().queryAll("key");
         List<String> values = request.call().queryAll("value");
@@ -225,7 +227,7 @@ final class SubjectsEndpoint {
                                                                 DataContract.of(each)
                                                                         .property(keys.get(i)))))
                 .reduce((_, later) -> later)
-                .map(new SchemaAnswers(request, parsing, image)::version)
-                .orElseThrow(Refusal::unknownSchema);
+                .map(new SchemaResponses(request, parsing, image)::version)
+                .orElseThrow(RegistryException::unknownSchema);
     }
 }

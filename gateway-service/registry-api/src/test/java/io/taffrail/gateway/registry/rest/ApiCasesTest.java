@@ -23,18 +23,18 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each answer of the API has the status and the code that clients know. */
+/** Each response of the API has the status and error code that clients expect. */
 class ApiCasesTest {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String ANYTHING = "~";
 
-    private record Case(String request, String answer) {}
+    private record Case(String request, String response) {}
 
     private record Story(String title, List<Case> cases) {}
 
     @TestFactory
-    Stream<DynamicTest> theApiAnswersAsDocumented() throws IOException {
+    Stream<DynamicTest> theApiRespondsAsDocumented() throws IOException {
         List<Story> stories = read("cases.txt");
         assertThat(stories.stream().mapToInt(story -> story.cases.size()).sum()).isGreaterThan(150);
         return stories.stream().map(story -> dynamicTest(story.title, () -> tell(story)));
@@ -67,9 +67,9 @@ class ApiCasesTest {
                             new BodyReader(new RequestMemory(10 << 20), 1 << 20, Clock.system()),
                             "test");
             for (Case each : story.cases) {
-                String answer = ask(servlet, each.request);
-                assertThat(fits(answer, each.answer))
-                        .as("%s%nanswers %s%nand not  %s", each.request, answer, each.answer)
+                String response = ask(servlet, each.request);
+                assertThat(fits(response, each.response))
+                        .as("%s%nanswers %s%nand not  %s", each.request, response, each.response)
                         .isTrue();
             }
             assertThat(gateway.failure()).isNull();
@@ -91,33 +91,33 @@ class ApiCasesTest {
         return response.getStatus() + " " + response.getContentAsString(StandardCharsets.UTF_8);
     }
 
-    private static boolean fits(String answer, String expected) {
-        return answer.substring(0, 3).equals(expected.substring(0, 3))
+    private static boolean fits(String response, String expected) {
+        return response.substring(0, 3).equals(expected.substring(0, 3))
                 && fits(
-                        JSON.readTree(answer.substring(4)),
+                        JSON.readTree(response.substring(4)),
                         JSON.readTree(
                                 expected.substring(4)
                                         .replaceAll("(^|:)~", "$1\"" + ANYTHING + "\"")));
     }
 
-    /** Whether an object has at least those members, and all else is equal. */
-    private static boolean fits(JsonNode answer, JsonNode expected) {
+    /** Whether objects have at least the expected fields, and all other values are equal. */
+    private static boolean fits(JsonNode response, JsonNode expected) {
         if (expected.isString() && expected.stringValue().equals(ANYTHING)) {
             return true;
         }
         if (expected.isObject()) {
-            return answer.isObject()
+            return response.isObject()
                     && expected.properties().stream()
                             .allMatch(member ->
-                                    fits(answer.path(member.getKey()), member.getValue()));
+                                    fits(response.path(member.getKey()), member.getValue()));
         }
         if (expected.isArray()) {
-            boolean isSame = answer.isArray() && answer.size() == expected.size();
+            boolean isSame = response.isArray() && response.size() == expected.size();
             for (int i = 0; isSame && i < expected.size(); i++) {
-                isSame = fits(answer.get(i), expected.get(i));
+                isSame = fits(response.get(i), expected.get(i));
             }
             return isSame;
         }
-        return answer.equals(expected);
+        return response.equals(expected);
     }
 }

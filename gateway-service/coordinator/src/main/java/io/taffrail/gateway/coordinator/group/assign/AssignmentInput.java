@@ -7,10 +7,11 @@ import java.util.UUID;
 
 /**
  * The input of an assignor.
+ *
  * @param members without duplicates; their order breaks ties
  * @param partitionCounts the partition count of every topic with a subscriber
  */
-public record AssignmentInput(List<Subscriber> members, Map<UUID, Integer> partitionCounts) {
+public record AssignmentInput(List<AssignorMember> members, Map<UUID, Integer> partitionCounts) {
 
     /** Whether all members subscribe to the same topics. */
     boolean isHomogeneous() {

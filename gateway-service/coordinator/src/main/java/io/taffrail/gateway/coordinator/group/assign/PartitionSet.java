@@ -37,8 +37,8 @@ public final class PartitionSet {
 
     /** A predicate on partitions. */
     @FunctionalInterface
-    public interface Choice {
-        boolean takes(UUID topicId, int partition);
+    public interface Filter {
+        boolean test(UUID topicId, int partition);
     }
 
     public static PartitionSet of(Map<UUID, ? extends Collection<Integer>> partitions) {
@@ -115,10 +115,10 @@ public final class PartitionSet {
         return of(sum);
     }
 
-    public PartitionSet where(Choice choice) {
+    public PartitionSet where(Filter filter) {
         TreeMap<UUID, int[]> chosen = new TreeMap<>();
         topics.forEach((topicId, numbers) -> {
-            int[] kept = Arrays.stream(numbers).filter(p -> choice.takes(topicId, p)).toArray();
+            int[] kept = Arrays.stream(numbers).filter(p -> filter.test(topicId, p)).toArray();
             put(chosen, topicId, kept);
         });
         return of(chosen);

@@ -16,10 +16,11 @@ import java.util.UUID;
  */
 final class RangeAssignor implements Assignor {
 
-    private static final Comparator<Subscriber> ORDER =
+    private static final Comparator<AssignorMember> ORDER =
             Comparator.comparing(
-                            Subscriber::instanceId, Comparator.nullsLast(Comparator.naturalOrder()))
-                    .thenComparing(Subscriber::memberId);
+                            AssignorMember::instanceId,
+                            Comparator.nullsLast(Comparator.naturalOrder()))
+                    .thenComparing(AssignorMember::memberId);
 
     @Override
     public String name() {
@@ -30,9 +31,9 @@ final class RangeAssignor implements Assignor {
     public Map<String, PartitionSet> assign(AssignmentInput input) {
         Map<String, PartitionLists> lists = new HashMap<>();
         Map<UUID, List<PartitionLists>> readers = new TreeMap<>();
-        List<Subscriber> ordered = new ArrayList<>(input.members());
+        List<AssignorMember> ordered = new ArrayList<>(input.members());
         ordered.sort(ORDER);
-        for (Subscriber member : ordered) {
+        for (AssignorMember member : ordered) {
             var mine = new PartitionLists();
             lists.put(member.memberId(), mine);
             for (UUID topicId : member.topics()) {
@@ -40,13 +41,13 @@ final class RangeAssignor implements Assignor {
             }
         }
         readers.forEach((topicId, members) ->
-                cut(topicId, input.partitionCounts().getOrDefault(topicId, 0), members));
+                divide(topicId, input.partitionCounts().getOrDefault(topicId, 0), members));
         Map<String, PartitionSet> assigned = new HashMap<>();
         lists.forEach((memberId, list) -> assigned.put(memberId, list.toSet()));
         return assigned;
     }
 
-    private static void cut(UUID topicId, int partitions, List<PartitionLists> readers) {
+    private static void divide(UUID topicId, int partitions, List<PartitionLists> readers) {
         int quota = partitions / readers.size();
         int extras = partitions % readers.size();
         int next = 0;

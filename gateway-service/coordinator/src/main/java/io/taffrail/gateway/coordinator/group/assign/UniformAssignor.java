@@ -15,6 +15,8 @@ final class UniformAssignor implements Assignor {
 
     @Override
     public Map<String, PartitionSet> assign(AssignmentInput input) {
-        return input.isHomogeneous() ? EvenSpread.of(input) : new FairSpread(input).spread();
+        return input.isHomogeneous()
+                ? HomogeneousAssignment.of(input)
+                : new HeterogeneousAssignment(input).spread();
     }
 }

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Reads the partitions of consumers from the assignments that their leader wrote. Every version
- * of ConsumerProtocolAssignment starts with the fields of version 0, and only those are read:
+ * Reads the partitions of consumers from the assignments that their leader wrote. Every version of
+ * ConsumerProtocolAssignment starts with the fields of version 0, and only those are read:
  *
  * <pre>
  * version: int16, topics: int32 count, then each

@@ -2,13 +2,13 @@ package io.taffrail.gateway.coordinator.group.classic;
 
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupType;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.RecentRebalances;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Snapshot;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.WrittenMember;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * and the rules for each request decide the transitions. The contents of a {@link Snapshot} survive
  * a failover; waiting requests and pending member ids do not.
  */
-public final class ClassicGroup implements Membership {
+public final class ClassicGroup implements GroupMembership {
 
     private final String id;
 
@@ -36,7 +36,7 @@ public final class ClassicGroup implements Membership {
     private final Map<String, String> memberIdsByInstance = new LinkedHashMap<>();
 
     /** Member ids that were given to clients that have not rejoined with them yet (KIP-394). */
-    private final Set<String> promisedIds = new HashSet<>();
+    private final Set<String> pendingMemberIds = new HashSet<>();
 
     /** Members of this generation that have not sent SyncGroup. */
     private final Set<String> unsynced = new HashSet<>();
@@ -54,7 +54,7 @@ public final class ClassicGroup implements Membership {
     private boolean isWritten;
 
     /** The remaining delay of an initial rebalance, or null for any other rebalance. */
-    private @Nullable FirstRebalance firstRebalance;
+    private @Nullable InitialRebalance firstRebalance;
 
     ClassicGroup(String id, long nowMs) {
         this.id = id;
@@ -108,11 +108,11 @@ public final class ClassicGroup implements Membership {
 
     @Override
     public long emptySinceMs() {
-        return stateSinceMs >= 0 ? stateSinceMs : Membership.super.emptySinceMs();
+        return stateSinceMs >= 0 ? stateSinceMs : GroupMembership.super.emptySinceMs();
     }
 
-    boolean is(ClassicState asked) {
-        return state == asked;
+    boolean is(ClassicState expected) {
+        return state == expected;
     }
 
     public int generation() {
@@ -161,12 +161,12 @@ public final class ClassicGroup implements Membership {
     }
 
     boolean haveAllJoined() {
-        return promisedIds.isEmpty()
+        return pendingMemberIds.isEmpty()
                 && members.values().stream().allMatch(ClassicMember::isAwaitingJoin);
     }
 
     /** Whether the joining member's protocols are compatible with those of the current members. */
-    boolean canAgreeWith(ClassicRequest.Join join) {
+    boolean supportsProtocols(ClassicRequest.Join join) {
         if (state == ClassicState.EMPTY) {
             return !join.protocolType().isEmpty() && !join.protocols().isEmpty();
         }
@@ -177,27 +177,27 @@ public final class ClassicGroup implements Membership {
 
     // Members.
 
-    void promise(String memberId) {
-        promisedIds.add(memberId);
+    void addPendingMember(String memberId) {
+        pendingMemberIds.add(memberId);
     }
 
-    public int promisedCount() {
-        return promisedIds.size();
+    public int pendingMemberCount() {
+        return pendingMemberIds.size();
     }
 
-    boolean isPromised(String memberId) {
-        return promisedIds.contains(memberId);
+    boolean isPendingMember(String memberId) {
+        return pendingMemberIds.contains(memberId);
     }
 
-    void breakPromise(String memberId) {
-        promisedIds.remove(memberId);
+    void removePendingMember(String memberId) {
+        pendingMemberIds.remove(memberId);
     }
 
     void add(ClassicMember member, String itsProtocolType) {
         if (members.isEmpty()) {
             protocolType = itsProtocolType;
         }
-        promisedIds.remove(member.id());
+        pendingMemberIds.remove(member.id());
         put(member);
         if (leader == null) {
             leader = member.id();
@@ -219,7 +219,7 @@ public final class ClassicGroup implements Membership {
     /** Gives a member a new id. A leader remains the leader. */
     ClassicMember rename(ClassicMember member, String otherId) {
         boolean leads = isLeader(member.id());
-        ClassicMember renamed = member.under(otherId);
+        ClassicMember renamed = member.withId(otherId);
         members.remove(member.id());
         unsynced.remove(member.id());
         put(renamed);
@@ -238,17 +238,17 @@ public final class ClassicGroup implements Membership {
 
     // Rebalance state.
 
-    void beginPreparing(@Nullable FirstRebalance first, long nowMs) {
+    void beginPreparing(@Nullable InitialRebalance first, long nowMs) {
         firstRebalance = first;
         unsynced.clear();
         enter(ClassicState.PREPARING_REBALANCE, nowMs);
     }
 
-    @Nullable FirstRebalance firstRebalance() {
+    @Nullable InitialRebalance firstRebalance() {
         return firstRebalance;
     }
 
-    void firstRebalance(@Nullable FirstRebalance now) {
+    void firstRebalance(@Nullable InitialRebalance now) {
         firstRebalance = now;
     }
 
@@ -265,7 +265,7 @@ public final class ClassicGroup implements Membership {
         enter(ClassicState.COMPLETING_REBALANCE, nowMs);
     }
 
-    void hasSynced(String memberId) {
+    void markSynced(String memberId) {
         unsynced.remove(memberId);
     }
 
@@ -279,7 +279,7 @@ public final class ClassicGroup implements Membership {
     }
 
     /** Whether every member has, or can fetch, its assignment from the last generation. */
-    public boolean isAtRest() {
+    public boolean isStable() {
         return state == ClassicState.STABLE && leader != null;
     }
 
@@ -290,9 +290,9 @@ public final class ClassicGroup implements Membership {
     public void dissolve(Turn<GroupEntry> turn) {
         turn.cancel(new ClassicTimer.JoinPhaseEnds(id));
         turn.cancel(new ClassicTimer.SyncPhaseEnds(id));
-        promisedIds.forEach(promised -> MemberSessions.end(this, promised, turn));
+        pendingMemberIds.forEach(promised -> MemberSessions.end(this, promised, turn));
         for (ClassicMember member : members.values()) {
-            PendingReplies.refuseAll(member, MemberValidation.rebalancing(this), turn);
+            PendingReplies.rejectAll(member, MemberValidation.rebalancing(this), turn);
             MemberSessions.end(this, member.id(), turn);
         }
     }
@@ -319,7 +319,7 @@ public final class ClassicGroup implements Membership {
      * Applies a snapshot from the log. Unchanged members are kept, with their pending requests; all
      * others are replaced by those of the snapshot.
      */
-    void become(Snapshot written) {
+    void applySnapshot(Snapshot written) {
         Map<String, ClassicMember> before = new LinkedHashMap<>(members);
         members.clear();
         memberIdsByInstance.clear();
@@ -345,9 +345,9 @@ public final class ClassicGroup implements Membership {
     /**
      * Whether no member completed a join, so that nothing of the group would survive a failover.
      */
-    boolean isNothing() {
+    boolean isUnused() {
         return members.isEmpty()
-                && promisedIds.isEmpty()
+                && pendingMemberIds.isEmpty()
                 && state == ClassicState.EMPTY
                 && !isWritten;
     }
@@ -355,14 +355,14 @@ public final class ClassicGroup implements Membership {
     // Operations common to all memberships.
 
     @Override
-    public @Nullable Rejected judgeCommit(
+    public @Nullable Rejection validateCommit(
             String memberId, @Nullable String instanceId, int ofGeneration, boolean isTxn) {
         return MemberValidation.ofCommit(this, memberId, instanceId, ofGeneration, isTxn);
     }
 
     /** Any client may fetch the offsets of a classic group. */
     @Override
-    public @Nullable Rejected judgeFetch(@Nullable String memberId, int memberEpoch) {
+    public @Nullable Rejection validateFetch(@Nullable String memberId, int memberEpoch) {
         return null;
     }
 

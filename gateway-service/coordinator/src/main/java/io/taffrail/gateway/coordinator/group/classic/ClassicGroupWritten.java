@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a group in one generation. It is written when the generation has its assignments,
  * when the group becomes empty, and when a static member rejoins with a new id.
+ *
  * @param value null if the group is deleted
  */
 public record ClassicGroupWritten(String groupId, @Nullable Snapshot value)

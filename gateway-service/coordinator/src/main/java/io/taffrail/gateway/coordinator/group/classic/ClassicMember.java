@@ -24,8 +24,8 @@ public final class ClassicMember {
     /** It has not received a generation yet, so it cannot send heartbeats. */
     private boolean isNew;
 
-    private @Nullable Reply<JoinAnswer> awaitedJoin;
-    private @Nullable Reply<SyncAnswer> awaitedSync;
+    private @Nullable Reply<JoinResult> awaitedJoin;
+    private @Nullable Reply<SyncResult> awaitedSync;
 
     private ClassicMember(
             String id,
@@ -72,7 +72,7 @@ public final class ClassicMember {
     }
 
     /** A copy of this member with another id, without the pending requests of the old one. */
-    ClassicMember under(String otherId) {
+    ClassicMember withId(String otherId) {
         var other =
                 new ClassicMember(
                         otherId,
@@ -179,28 +179,28 @@ public final class ClassicMember {
         assignment = given;
     }
 
-    void isKnown() {
+    void markKnown() {
         isNew = false;
     }
 
-    void awaitJoin(Reply<JoinAnswer> reply) {
+    void awaitJoin(Reply<JoinResult> reply) {
         awaitedJoin = reply;
     }
 
-    void awaitSync(Reply<SyncAnswer> reply) {
+    void awaitSync(Reply<SyncResult> reply) {
         awaitedSync = reply;
     }
 
     /** Removes and returns the member's pending JoinGroup reply, or null. */
-    @Nullable Reply<JoinAnswer> takeAwaitedJoin() {
-        Reply<JoinAnswer> taken = awaitedJoin;
+    @Nullable Reply<JoinResult> takeAwaitedJoin() {
+        Reply<JoinResult> taken = awaitedJoin;
         awaitedJoin = null;
         return taken;
     }
 
     /** Removes and returns the member's pending SyncGroup reply, or null. */
-    @Nullable Reply<SyncAnswer> takeAwaitedSync() {
-        Reply<SyncAnswer> taken = awaitedSync;
+    @Nullable Reply<SyncResult> takeAwaitedSync() {
+        Reply<SyncResult> taken = awaitedSync;
         awaitedSync = null;
         return taken;
     }

@@ -5,9 +5,9 @@ import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Snapshot;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Describe;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
@@ -17,8 +17,8 @@ import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.JoinPhaseEnds;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.SessionEnds;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.SyncPhaseEnds;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class ClassicProtocol {
             case Leave leave -> leave(leave, call.replyTo(leave), turn);
             case Describe describe -> describe(describe, call.replyTo(describe), turn);
         }
-        forgetIfNothing(request.groupId());
+        removeIfUnused(request.groupId());
     }
 
     public void expire(ClassicTimer timer, Turn<GroupEntry> turn) {
@@ -71,7 +71,7 @@ public final class ClassicProtocol {
             case JoinPhaseEnds _ -> rebalance.onJoinPhaseEnds(group, turn);
             case SyncPhaseEnds _ -> syncing.onSyncPhaseEnds(group, turn);
         }
-        forgetIfNothing(timer.groupId());
+        removeIfUnused(timer.groupId());
     }
 
     public void replay(ClassicEntry entry) {
@@ -87,12 +87,12 @@ public final class ClassicProtocol {
             if (known != null) {
                 groups.getOrCreate(written.groupId()).membership(null);
             }
-            groups.dropIfNothing(written.groupId());
+            groups.removeIfUnused(written.groupId());
             return;
         }
         ClassicGroup group =
                 known != null ? known : new ClassicGroup(written.groupId(), value.stateSinceMs());
-        group.become(value);
+        group.applySnapshot(value);
         groups.getOrCreate(written.groupId()).membership(group);
     }
 
@@ -106,17 +106,18 @@ public final class ClassicProtocol {
                 MemberSessions.renew(group, member, turn);
             }
             if (group.members().size() > settings.get().maxSize()) {
-                rebalance.beginOrGoOn(group, Trigger.other("it exceeds group.max.size"), turn);
+                rebalance.startOrContinue(group, Trigger.other("it exceeds group.max.size"), turn);
             } else if (group.leader() == null) {
-                rebalance.beginOrGoOn(group, Trigger.other("it has no leader yet"), turn);
+                rebalance.startOrContinue(group, Trigger.other("it has no leader yet"), turn);
             }
         }
     }
 
     /**
      * Takes over members from another protocol, and starts a rebalance.
+     *
      * @param written has no leader, so that the next owner that replays it also starts the
-     * rebalance
+     *     rebalance
      * @param offers the protocols that each member supports besides the one that was written
      */
     public void adopt(
@@ -131,7 +132,7 @@ public final class ClassicProtocol {
                 adopted(group, member, protocols, turn);
             }
         });
-        rebalance.beginOrGoOn(
+        rebalance.startOrContinue(
                 group, Trigger.other("no member uses the consumer protocol any more"), turn);
     }
 
@@ -148,21 +149,21 @@ public final class ClassicProtocol {
     public void onMetadata(MetadataImage before, Turn<GroupEntry> turn) {}
 
     /** Handles a join. The response is sent now, or when its generation starts. */
-    public void join(Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
-        Rejected wrong = nameless(join.groupId());
-        if (wrong == null) {
-            wrong = joining.judge(join);
+    public void join(Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn) {
+        Rejection rejection = validateGroupId(join.groupId());
+        if (rejection == null) {
+            rejection = joining.validate(join);
         }
-        if (wrong == null) {
-            wrong = judgeOtherProtocol(join);
+        if (rejection == null) {
+            rejection = validateGroupType(join);
         }
-        if (wrong != null) {
-            turn.refuse(reply, wrong);
+        if (rejection != null) {
+            turn.reject(reply, rejection);
             return;
         }
         ClassicGroup group = find(join.groupId());
         if (group == null && !join.memberId().isEmpty()) {
-            turn.refuse(
+            turn.reject(
                     reply, MemberValidation.unknown(join.groupId(), "member " + join.memberId()));
             return;
         }
@@ -172,50 +173,50 @@ public final class ClassicProtocol {
         joining.handle(group, join, reply, turn);
     }
 
-    private void sync(Sync sync, Reply<SyncAnswer> reply, Turn<GroupEntry> turn) {
+    private void sync(Sync sync, Reply<SyncResult> reply, Turn<GroupEntry> turn) {
         ClassicGroup group = find(sync.groupId());
         if (group != null) {
             syncing.handle(group, sync, reply, turn);
         } else {
-            turn.refuse(reply, noMember(sync.groupId(), sync.memberId()));
+            turn.reject(reply, noMember(sync.groupId(), sync.memberId()));
         }
     }
 
     private void heartbeat(
-            Heartbeat beat, Reply<ClassicHeartbeatAnswer> reply, Turn<GroupEntry> turn) {
+            Heartbeat beat, Reply<ClassicHeartbeatResult> reply, Turn<GroupEntry> turn) {
         ClassicGroup group = find(beat.groupId());
         if (group != null) {
             liveness.handle(group, beat, reply, turn);
         } else {
-            turn.refuse(reply, noMember(beat.groupId(), beat.memberId()));
+            turn.reject(reply, noMember(beat.groupId(), beat.memberId()));
         }
     }
 
     private void leave(Leave leave, Reply<List<LeaveResult>> reply, Turn<GroupEntry> turn) {
-        Rejected wrong = nameless(leave.groupId());
+        Rejection rejection = validateGroupId(leave.groupId());
         ClassicGroup group = find(leave.groupId());
-        if (wrong != null) {
-            turn.refuse(reply, wrong);
+        if (rejection != null) {
+            turn.reject(reply, rejection);
         } else if (group != null) {
             leaving.handle(group, leave, reply, turn);
         } else {
-            turn.grant(reply, LeaveGroupRules.ofNothing(leave));
+            turn.succeed(reply, LeaveGroupRules.ofUnknownGroup(leave));
         }
     }
 
     private void describe(Describe describe, Reply<GroupDescription> reply, Turn<GroupEntry> turn) {
         Group group = groups.find(describe.groupId());
         if (group == null) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.GROUP_ID_NOT_FOUND,
                     "Group " + describe.groupId() + " not found.");
         } else if (group.membership() instanceof ClassicGroup classic) {
-            turn.grant(reply, Descriptions.of(classic));
+            turn.succeed(reply, ClassicGroupDescriber.of(classic));
         } else if (group.membership() == null) {
-            turn.grant(reply, Descriptions.OF_NO_MEMBERS);
+            turn.succeed(reply, ClassicGroupDescriber.OF_NO_MEMBERS);
         } else {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.GROUP_ID_NOT_FOUND,
                     "Group " + describe.groupId() + " is not a classic group.");
@@ -230,7 +231,7 @@ public final class ClassicProtocol {
     /** Replaces the log entries of an empty group of another protocol. */
     private ClassicGroup create(String groupId, Turn<GroupEntry> turn) {
         Group before = groups.find(groupId);
-        Membership other = before == null ? null : before.membership();
+        GroupMembership other = before == null ? null : before.membership();
         if (other != null) {
             other.erase(turn);
         }
@@ -239,13 +240,13 @@ public final class ClassicProtocol {
         return group;
     }
 
-    private @Nullable Rejected judgeOtherProtocol(Join join) {
+    private @Nullable Rejection validateGroupType(Join join) {
         Group group = groups.find(join.groupId());
-        Membership membership = group == null ? null : group.membership();
+        GroupMembership membership = group == null ? null : group.membership();
         if (membership == null || membership instanceof ClassicGroup || !membership.hasMembers()) {
             return null;
         }
-        return new Rejected(
+        return new Rejection(
                 ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 "group %s has members with group.protocol %s: set group.protocol=%s, or stop them first"
                         .formatted(
@@ -254,22 +255,24 @@ public final class ClassicProtocol {
                                 membership.type().wireName()));
     }
 
-    private static Rejected noMember(String groupId, String memberId) {
-        Rejected wrong = nameless(groupId);
-        return wrong != null ? wrong : MemberValidation.unknown(groupId, "member " + memberId);
+    private static Rejection noMember(String groupId, String memberId) {
+        Rejection rejection = validateGroupId(groupId);
+        return rejection != null
+                ? rejection
+                : MemberValidation.unknown(groupId, "member " + memberId);
     }
 
-    private static @Nullable Rejected nameless(String groupId) {
+    private static @Nullable Rejection validateGroupId(String groupId) {
         return groupId.isEmpty()
-                ? new Rejected(ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id")
+                ? new Rejection(ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id")
                 : null;
     }
 
-    private void forgetIfNothing(String groupId) {
+    private void removeIfUnused(String groupId) {
         ClassicGroup group = find(groupId);
-        if (group != null && group.isNothing()) {
+        if (group != null && group.isUnused()) {
             groups.getOrCreate(groupId).membership(null);
-            groups.dropIfNothing(groupId);
+            groups.removeIfUnused(groupId);
         }
     }
 }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a classic group.
+ *
  * @param state Kafka's state name
  * @param protocolType empty in a group that never had members
  * @param protocolName empty unless the group is stable
@@ -14,7 +15,7 @@ public record GroupDescription(
 
     /**
      * @param metadata empty unless the group is stable, because until then the member's protocol is
-     * undecided
+     *     undecided
      */
     public record Described(
             String memberId,

@@ -4,7 +4,7 @@ import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 
 /** Handles heartbeats and session timeouts. */
 final class HeartbeatRules {
@@ -18,31 +18,31 @@ final class HeartbeatRules {
     void handle(
             ClassicGroup group,
             Heartbeat beat,
-            Reply<ClassicHeartbeatAnswer> reply,
+            Reply<ClassicHeartbeatResult> reply,
             Turn<GroupEntry> turn) {
-        Rejected wrong =
+        Rejection rejection =
                 MemberValidation.ofMemberIn(
                         group, beat.memberId(), beat.instanceId(), beat.generation());
         ClassicMember member = group.find(beat.memberId());
-        if (wrong != null || member == null) {
-            turn.refuse(
+        if (rejection != null || member == null) {
+            turn.reject(
                     reply,
-                    wrong != null
-                            ? wrong
+                    rejection != null
+                            ? rejection
                             : MemberValidation.unknown(group.id(), "member " + beat.memberId()));
             return;
         }
         MemberSessions.renew(group, member, turn);
         if (group.is(ClassicState.PREPARING_REBALANCE)) {
-            turn.refuse(reply, MemberValidation.rebalancing(group));
+            turn.reject(reply, MemberValidation.rebalancing(group));
         } else {
-            turn.grant(reply, ClassicHeartbeatAnswer.AND_WELL);
+            turn.succeed(reply, ClassicHeartbeatResult.AND_WELL);
         }
     }
 
     void onSessionEnds(ClassicGroup group, String memberId, Turn<GroupEntry> turn) {
-        if (group.isPromised(memberId)) {
-            group.breakPromise(memberId);
+        if (group.isPendingMember(memberId)) {
+            group.removePendingMember(memberId);
             rebalance.endIfComplete(group, turn);
             return;
         }
@@ -56,9 +56,9 @@ final class HeartbeatRules {
             // the response.
             return;
         }
-        PendingReplies.refuseAll(
+        PendingReplies.rejectAll(
                 member, MemberValidation.unknown(group.id(), "member " + memberId), turn);
         group.remove(memberId);
-        rebalance.beginOrGoOn(group, Trigger.silent(member), turn);
+        rebalance.startOrContinue(group, Trigger.sessionTimeout(member), turn);
     }
 }

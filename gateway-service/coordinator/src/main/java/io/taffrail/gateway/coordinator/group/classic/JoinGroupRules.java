@@ -5,8 +5,8 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,29 +18,29 @@ final class JoinGroupRules {
 
     private final Supplier<GroupSettings> settings;
     private final Rebalance rebalance;
-    private final StaticReturn staticReturn;
+    private final StaticMemberRejoin staticRejoin;
 
     JoinGroupRules(Supplier<GroupSettings> settings, Rebalance rebalance) {
         this.settings = settings;
         this.rebalance = rebalance;
-        this.staticReturn = new StaticReturn(rebalance);
+        this.staticRejoin = new StaticMemberRejoin(rebalance);
     }
 
     /** Runs the checks that do not need the group. Returns null if they pass. */
-    @Nullable Rejected judge(Join join) {
-        return settings.get().objectionToSessionTimeout(join.sessionTimeoutMs());
+    @Nullable Rejection validate(Join join) {
+        return settings.get().validateSessionTimeout(join.sessionTimeoutMs());
     }
 
-    void handle(ClassicGroup group, Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
+    void handle(ClassicGroup group, Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn) {
         if (!hasRoomFor(group, join.memberId())) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "group %s has reached its group.max.size of %d members: increase the limit"
                             .formatted(group.id(), settings.get().maxSize()));
-            sendAway(group, join.memberId(), turn);
-        } else if (!group.canAgreeWith(join)) {
-            turn.refuse(
+            evict(group, join.memberId(), turn);
+        } else if (!group.supportsProtocols(join)) {
+            turn.reject(
                     reply,
                     ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     ("group %s has %s and supports none of the protocols %s of %s: all members must support a"
@@ -55,11 +55,11 @@ final class JoinGroupRules {
                                             ? "a member without a protocol type"
                                             : "protocol type " + join.protocolType()));
         } else if (join.memberId().isEmpty()) {
-            welcomeNewcomer(group, join, reply, turn);
-        } else if (group.isPromised(join.memberId()) && join.instanceId() == null) {
+            joinNewMember(group, join, reply, turn);
+        } else if (group.isPendingMember(join.memberId()) && join.instanceId() == null) {
             add(group, ClassicMember.joining(join.memberId(), join), join, reply, turn);
         } else {
-            welcomeMember(group, join, reply, turn);
+            joinExistingMember(group, join, reply, turn);
         }
     }
 
@@ -80,29 +80,29 @@ final class JoinGroupRules {
         return group.has(memberId) || group.members().size() < sizeMax;
     }
 
-    private void sendAway(ClassicGroup group, String memberId, Turn<GroupEntry> turn) {
-        boolean wasWaitedFor = group.has(memberId) || group.isPromised(memberId);
+    private void evict(ClassicGroup group, String memberId, Turn<GroupEntry> turn) {
+        boolean wasWaitedFor = group.has(memberId) || group.isPendingMember(memberId);
         if (wasWaitedFor) {
-            group.breakPromise(memberId);
+            group.removePendingMember(memberId);
             group.remove(memberId);
             MemberSessions.end(group, memberId, turn);
             rebalance.endIfComplete(group, turn);
         }
     }
 
-    private void welcomeNewcomer(
-            ClassicGroup group, Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
+    private void joinNewMember(
+            ClassicGroup group, Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn) {
         String instanceId = join.instanceId();
         String memberId = (instanceId != null ? instanceId : join.clientId()) + "-" + turn.newId();
         ClassicMember before = group.findStatic(instanceId);
         if (before != null) {
-            staticReturn.handle(group, before, memberId, join, reply, turn);
-        } else if (instanceId == null && join.canBeToldItsId()) {
+            staticRejoin.handle(group, before, memberId, join, reply, turn);
+        } else if (instanceId == null && join.requiresKnownMemberId()) {
             // A client whose first request times out retries it. If it were admitted at once, each
             // attempt would leave a dead member behind (KIP-394).
-            group.promise(memberId);
-            MemberSessions.beginPromised(group, memberId, join.sessionTimeoutMs(), turn);
-            turn.grant(reply, new JoinAnswer.ComeAgain(memberId));
+            group.addPendingMember(memberId);
+            MemberSessions.beginPending(group, memberId, join.sessionTimeoutMs(), turn);
+            turn.succeed(reply, new JoinResult.MemberIdRequired(memberId));
         } else {
             add(group, ClassicMember.joining(memberId, join), join, reply, turn);
         }
@@ -112,37 +112,37 @@ final class JoinGroupRules {
             ClassicGroup group,
             ClassicMember member,
             Join join,
-            Reply<JoinAnswer> reply,
+            Reply<JoinResult> reply,
             Turn<GroupEntry> turn) {
-        FirstRebalance first = group.firstRebalance();
+        InitialRebalance first = group.firstRebalance();
         if (group.is(ClassicState.PREPARING_REBALANCE) && first != null) {
             group.firstRebalance(first.withNewcomer());
         }
         group.add(member, join.protocolType());
         PendingReplies.joinOf(group, member, reply, turn);
         MemberSessions.beginNew(group, member, turn);
-        rebalance.beginOrGoOn(
+        rebalance.startOrContinue(
                 group, Trigger.joined(member, "new member " + member.id() + " joined"), turn);
     }
 
-    private void welcomeMember(
-            ClassicGroup group, Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
-        Rejected stranger = MemberValidation.ofMember(group, join.memberId(), join.instanceId());
+    private void joinExistingMember(
+            ClassicGroup group, Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn) {
+        Rejection rejection = MemberValidation.ofMember(group, join.memberId(), join.instanceId());
         ClassicMember member = group.find(join.memberId());
-        if (stranger != null || member == null) {
-            turn.refuse(
+        if (rejection != null || member == null) {
+            turn.reject(
                     reply,
-                    stranger != null
-                            ? stranger
+                    rejection != null
+                            ? rejection
                             : MemberValidation.unknown(group.id(), "member " + join.memberId()));
             return;
         }
         boolean isUnchanged = member.protocols().equals(join.protocols());
         if (group.is(ClassicState.COMPLETING_REBALANCE) && isUnchanged) {
             // The response to its first request was lost.
-            turn.grant(reply, JoinResponses.to(group, member));
+            turn.succeed(reply, JoinResponses.to(group, member));
         } else if (group.is(ClassicState.STABLE) && isUnchanged && !group.isLeader(member.id())) {
-            turn.grant(reply, JoinResponses.to(group, member));
+            turn.succeed(reply, JoinResponses.to(group, member));
         } else {
             // A leader rejoins when it detects a change that the others do not, such as new
             // partitions.
@@ -152,7 +152,7 @@ final class JoinGroupRules {
                     isUnchanged
                             ? "leader %s rejoined"
                             : "member %s changed its protocols or subscription";
-            rebalance.beginOrGoOn(
+            rebalance.startOrContinue(
                     group, Trigger.joined(member, reason.formatted(member.id())), turn);
         }
     }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Joined;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Participant;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Participant;
 import java.util.List;
 import java.util.Objects;
 
@@ -22,7 +22,7 @@ final class JoinResponses {
     }
 
     /** For a static member that has rejoined. The assignment is unchanged (KIP-814). */
-    static Joined back(ClassicGroup group, ClassicMember member) {
+    static Joined staticRejoin(ClassicGroup group, ClassicMember member) {
         boolean leads = group.isLeader(member.id());
         return joined(
                 group,
@@ -33,7 +33,8 @@ final class JoinResponses {
     }
 
     /** As above, for a client that would compute an assignment if it knew that it is the leader. */
-    static Joined backUnawares(ClassicGroup group, ClassicMember member, String leaderBefore) {
+    static Joined staticRejoinWithOldLeader(
+            ClassicGroup group, ClassicMember member, String leaderBefore) {
         return joined(group, member, leaderBefore, List.of(), false);
     }
 

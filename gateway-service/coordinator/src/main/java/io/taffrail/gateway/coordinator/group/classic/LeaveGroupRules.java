@@ -4,7 +4,7 @@ import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,21 +31,21 @@ final class LeaveGroupRules {
         }
         List<String> gone =
                 outcomes.stream()
-                        .filter(left -> left.refused() == null)
+                        .filter(left -> left.error() == null)
                         .map(left -> name(left.leaver()))
                         .toList();
         if (group.members().size() < before.size()) {
-            rebalance.beginOrGoOn(group, trigger(group, before, leave, gone + " left"), turn);
+            rebalance.startOrContinue(group, trigger(group, before, leave, gone + " left"), turn);
         } else {
             // A client with a pending member id may have been the last one awaited.
             rebalance.endIfComplete(group, turn);
         }
-        turn.grant(reply, List.copyOf(outcomes));
+        turn.succeed(reply, List.copyOf(outcomes));
     }
 
     /** Names the first member that left, which is the only one unless an admin removed several. */
     private static Trigger trigger(
-            ClassicGroup group, List<ClassicMember> before, Leave leave, String words) {
+            ClassicGroup group, List<ClassicMember> before, Leave leave, String description) {
         ClassicMember gone =
                 before.stream().filter(member -> !group.has(member.id())).findFirst().orElseThrow();
         String reason =
@@ -54,13 +54,13 @@ final class LeaveGroupRules {
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null);
-        return Trigger.left(gone, reason, words);
+        return Trigger.left(gone, reason, description);
     }
 
-    private static @Nullable Rejected remove(
+    private static @Nullable Rejection remove(
             ClassicGroup group, LeavingMember leaver, Turn<GroupEntry> turn) {
-        if (group.isPromised(leaver.memberId())) {
-            group.breakPromise(leaver.memberId());
+        if (group.isPendingMember(leaver.memberId())) {
+            group.removePendingMember(leaver.memberId());
             MemberSessions.end(group, leaver.memberId(), turn);
             return null;
         }
@@ -68,24 +68,24 @@ final class LeaveGroupRules {
         if (leaver.memberId().isEmpty()) {
             member = group.findStatic(leaver.instanceId());
         } else {
-            Rejected wrong =
+            Rejection rejection =
                     MemberValidation.ofMember(group, leaver.memberId(), leaver.instanceId());
-            if (wrong != null) {
-                return wrong;
+            if (rejection != null) {
+                return rejection;
             }
             member = group.find(leaver.memberId());
         }
         if (member == null) {
             return MemberValidation.unknown(group.id(), name(leaver));
         }
-        PendingReplies.refuseAll(member, MemberValidation.unknown(group.id(), name(leaver)), turn);
+        PendingReplies.rejectAll(member, MemberValidation.unknown(group.id(), name(leaver)), turn);
         group.remove(member.id());
         MemberSessions.end(group, member.id(), turn);
         return null;
     }
 
     /** The result for every member if the group does not exist. */
-    static List<LeaveResult> ofNothing(Leave leave) {
+    static List<LeaveResult> ofUnknownGroup(Leave leave) {
         return leave.leavers().stream()
                 .map(leaver ->
                         new LeaveResult(

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member to remove.
+ *
  * @param memberId empty if an admin removes a static member by instance id alone
  * @param instanceId the instance id of a static member, or null
  * @param reason a human-readable reason (KIP-800), or null

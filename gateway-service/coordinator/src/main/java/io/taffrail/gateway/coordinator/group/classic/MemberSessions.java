@@ -24,7 +24,7 @@ final class MemberSessions {
         turn.schedule(new SessionEnds(group.id(), member.id()), NEW_MEMBER_MS);
     }
 
-    static void beginPromised(
+    static void beginPending(
             ClassicGroup group, String memberId, int sessionTimeoutMs, Turn<GroupEntry> turn) {
         turn.schedule(new SessionEnds(group.id(), memberId), sessionTimeoutMs);
     }

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the member id, instance id and generation of a request. Returns null if all are valid. */
@@ -9,7 +9,7 @@ final class MemberValidation {
 
     private MemberValidation() {}
 
-    static @Nullable Rejected ofMember(
+    static @Nullable Rejection ofMember(
             ClassicGroup group, String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
             ClassicMember known = group.findStatic(instanceId);
@@ -17,7 +17,7 @@ final class MemberValidation {
                 return unknown(group.id(), "static member " + instanceId);
             }
             if (!known.id().equals(memberId)) {
-                return new Rejected(
+                return new Rejection(
                         ErrorCode.FENCED_INSTANCE_ID,
                         "static member %s of group %s is now %s, not %s: give each process a unique instance id"
                                 .formatted(instanceId, group.id(), known.id(), memberId));
@@ -26,14 +26,14 @@ final class MemberValidation {
         return group.has(memberId) ? null : unknown(group.id(), "member " + memberId);
     }
 
-    static @Nullable Rejected ofMemberIn(
+    static @Nullable Rejection ofMemberIn(
             ClassicGroup group, String memberId, @Nullable String instanceId, int generation) {
-        Rejected stranger = ofMember(group, memberId, instanceId);
-        if (stranger != null) {
-            return stranger;
+        Rejection rejection = ofMember(group, memberId, instanceId);
+        if (rejection != null) {
+            return rejection;
         }
         if (generation != group.generation()) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.ILLEGAL_GENERATION,
                     "member %s has generation %d, but group %s is at generation %d: rejoin the group"
                             .formatted(memberId, generation, group.id(), group.generation()));
@@ -41,7 +41,7 @@ final class MemberValidation {
         return null;
     }
 
-    static @Nullable Rejected ofCommit(
+    static @Nullable Rejection ofCommit(
             ClassicGroup group,
             String memberId,
             @Nullable String instanceId,
@@ -54,12 +54,12 @@ final class MemberValidation {
         }
         boolean claimsMembership = generation >= 0 || !memberId.isEmpty() || instanceId != null;
         if (claimsMembership) {
-            Rejected wrong = ofMemberIn(group, memberId, instanceId, generation);
-            if (wrong != null) {
-                return wrong;
+            Rejection rejection = ofMemberIn(group, memberId, instanceId, generation);
+            if (rejection != null) {
+                return rejection;
             }
         } else if (!isTransactional) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.UNKNOWN_MEMBER_ID,
                     "group %s has %d active members, and only they can commit: stop them first"
                             .formatted(group.id(), group.members().size()));
@@ -71,14 +71,14 @@ final class MemberValidation {
         return null;
     }
 
-    static Rejected unknown(String groupId, String who) {
-        return new Rejected(
+    static Rejection unknown(String groupId, String who) {
+        return new Rejection(
                 ErrorCode.UNKNOWN_MEMBER_ID,
                 "group %s has no %s: rejoin without a member id".formatted(groupId, who));
     }
 
-    static Rejected rebalancing(ClassicGroup group) {
-        return new Rejected(
+    static Rejection rebalancing(ClassicGroup group) {
+        return new Rejection(
                 ErrorCode.REBALANCE_IN_PROGRESS,
                 "group %s is rebalancing after generation %d: rejoin the group"
                         .formatted(group.id(), group.generation()));

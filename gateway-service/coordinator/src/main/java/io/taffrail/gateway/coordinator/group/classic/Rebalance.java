@@ -25,22 +25,22 @@ final class Rebalance {
     }
 
     /** Starts a rebalance, or completes the one in progress if all members have joined. */
-    void beginOrGoOn(ClassicGroup group, Trigger trigger, Turn<GroupEntry> turn) {
+    void startOrContinue(ClassicGroup group, Trigger trigger, Turn<GroupEntry> turn) {
         if (group.is(ClassicState.PREPARING_REBALANCE)) {
             if (trigger.cause().isTimeout()) {
-                lose(group, trigger, turn);
+                onMemberLost(group, trigger, turn);
             }
             endIfComplete(group, turn);
         } else {
             group.recentRebalances()
                     .add(turn.nowMs(), trigger.cause(), trigger.client(), trigger.timeoutMs());
-            begin(group, trigger.words(), turn);
+            begin(group, trigger.description(), turn);
         }
     }
 
-    private static void lose(ClassicGroup group, Trigger trigger, Turn<GroupEntry> turn) {
+    private static void onMemberLost(ClassicGroup group, Trigger trigger, Turn<GroupEntry> turn) {
         group.recentRebalances()
-                .lose(turn.nowMs(), trigger.cause(), trigger.client(), trigger.timeoutMs());
+                .onMemberLost(turn.nowMs(), trigger.cause(), trigger.client(), trigger.timeoutMs());
     }
 
     private void begin(ClassicGroup group, String reason, Turn<GroupEntry> turn) {
@@ -51,7 +51,7 @@ final class Rebalance {
                 reason);
         for (ClassicMember member : group.members()) {
             if (member.isAwaitingSync()) {
-                PendingReplies.refuseSync(member, MemberValidation.rebalancing(group), turn);
+                PendingReplies.rejectSync(member, MemberValidation.rebalancing(group), turn);
                 // Its session was not renewed while it waited, and may have expired or be about to.
                 MemberSessions.renew(group, member, turn);
             }
@@ -60,7 +60,7 @@ final class Rebalance {
         if (group.is(ClassicState.EMPTY)) {
             int delayMs = settings.get().initialRebalanceDelayMs();
             group.beginPreparing(
-                    FirstRebalance.begin(delayMs, group.rebalanceTimeoutMs()), turn.nowMs());
+                    InitialRebalance.begin(delayMs, group.rebalanceTimeoutMs()), turn.nowMs());
             turn.schedule(new JoinPhaseEnds(group.id()), delayMs);
             return;
         }
@@ -85,9 +85,9 @@ final class Rebalance {
         if (!group.is(ClassicState.PREPARING_REBALANCE)) {
             return;
         }
-        FirstRebalance first = group.firstRebalance();
-        if (first != null && first.goesOn()) {
-            FirstRebalance next = first.next(settings.get().initialRebalanceDelayMs());
+        InitialRebalance first = group.firstRebalance();
+        if (first != null && first.continues()) {
+            InitialRebalance next = first.next(settings.get().initialRebalanceDelayMs());
             group.firstRebalance(next);
             turn.schedule(new JoinPhaseEnds(group.id()), next.delayMs());
         } else {
@@ -97,7 +97,7 @@ final class Rebalance {
 
     private void end(ClassicGroup group, Turn<GroupEntry> turn) {
         turn.cancel(new JoinPhaseEnds(group.id()));
-        removeWhoDidNotJoin(group, turn);
+        removeUnjoinedMembers(group, turn);
         if (!group.hasMembers()) {
             LOG.info("group {} is empty after generation {}", group.id(), group.generation());
             turn.write(group.writtenEmpty(turn.nowMs()));
@@ -117,19 +117,19 @@ final class Rebalance {
                 group.members().size(),
                 group.leader());
         for (ClassicMember member : group.members()) {
-            PendingReplies.grantJoin(member, JoinResponses.to(group, member), turn);
-            member.isKnown();
+            PendingReplies.completeJoin(member, JoinResponses.to(group, member), turn);
+            member.markKnown();
             MemberSessions.renew(group, member, turn);
         }
         turn.schedule(new SyncPhaseEnds(group.id()), group.rebalanceTimeoutMs());
     }
 
     /** Static members are kept until their sessions expire, because they may only be restarting. */
-    private static void removeWhoDidNotJoin(ClassicGroup group, Turn<GroupEntry> turn) {
+    private static void removeUnjoinedMembers(ClassicGroup group, Turn<GroupEntry> turn) {
         for (ClassicMember member : List.copyOf(group.members())) {
             if (!member.isAwaitingJoin() && !member.isStatic()) {
                 LOG.info("group {} removed {}, which did not rejoin", group.id(), member.id());
-                lose(group, Trigger.late(member, "it did not rejoin"), turn);
+                onMemberLost(group, Trigger.rebalanceTimeout(member, "it did not rejoin"), turn);
                 group.remove(member.id());
                 MemberSessions.end(group, member.id(), turn);
             }

@@ -5,8 +5,8 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.SyncPhaseEnds;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,31 +23,31 @@ final class SyncGroupRules {
         this.rebalance = rebalance;
     }
 
-    void handle(ClassicGroup group, Sync sync, Reply<SyncAnswer> reply, Turn<GroupEntry> turn) {
-        Rejected wrong =
+    void handle(ClassicGroup group, Sync sync, Reply<SyncResult> reply, Turn<GroupEntry> turn) {
+        Rejection rejection =
                 MemberValidation.ofMemberIn(
                         group, sync.memberId(), sync.instanceId(), sync.generation());
-        if (wrong == null) {
-            wrong = judgeProtocol(group, sync);
+        if (rejection == null) {
+            rejection = validateProtocol(group, sync);
         }
-        if (wrong == null && group.is(ClassicState.PREPARING_REBALANCE)) {
-            wrong = MemberValidation.rebalancing(group);
+        if (rejection == null && group.is(ClassicState.PREPARING_REBALANCE)) {
+            rejection = MemberValidation.rebalancing(group);
         }
         ClassicMember member = group.find(sync.memberId());
-        if (wrong != null || member == null) {
-            turn.refuse(
+        if (rejection != null || member == null) {
+            turn.reject(
                     reply,
-                    wrong != null
-                            ? wrong
+                    rejection != null
+                            ? rejection
                             : MemberValidation.unknown(group.id(), "member " + sync.memberId()));
             return;
         }
-        group.hasSynced(member.id());
+        group.markSynced(member.id());
         if (group.unsynced().isEmpty()) {
             turn.cancel(new SyncPhaseEnds(group.id()));
         }
         if (group.is(ClassicState.STABLE)) {
-            turn.grant(reply, assigned(group, member));
+            turn.succeed(reply, assigned(group, member));
             MemberSessions.renew(group, member, turn);
             return;
         }
@@ -57,13 +57,13 @@ final class SyncGroupRules {
                     group.written(
                             each -> sync.assignments().getOrDefault(each.id(), OpaqueBytes.EMPTY),
                             turn.nowMs());
-            Rejected tooLarge = turn.objection(written);
+            Rejection tooLarge = turn.rejection(written);
             if (tooLarge == null) {
                 // Replaying the entry makes the group stable.
                 turn.write(written);
-                answerAll(group, turn);
+                respondToAll(group, turn);
             } else {
-                refuseAll(group, tooLarge, turn);
+                rejectAll(group, tooLarge, turn);
             }
         }
     }
@@ -72,22 +72,22 @@ final class SyncGroupRules {
      * Rejects all waiting members and rebalances again, since the membership may have changed by
      * then.
      */
-    private void refuseAll(ClassicGroup group, Rejected reason, Turn<GroupEntry> turn) {
+    private void rejectAll(ClassicGroup group, Rejection reason, Turn<GroupEntry> turn) {
         for (ClassicMember member : group.members()) {
             if (member.isAwaitingSync()) {
-                PendingReplies.refuseSync(member, reason, turn);
+                PendingReplies.rejectSync(member, reason, turn);
                 MemberSessions.renew(group, member, turn);
             }
         }
-        rebalance.beginOrGoOn(
+        rebalance.startOrContinue(
                 group, Trigger.other("its assignments are too large to be written"), turn);
     }
 
-    private static void answerAll(ClassicGroup group, Turn<GroupEntry> turn) {
+    private static void respondToAll(ClassicGroup group, Turn<GroupEntry> turn) {
         for (ClassicMember member : group.members()) {
-            Reply<SyncAnswer> waiting = member.takeAwaitedSync();
+            Reply<SyncResult> waiting = member.takeAwaitedSync();
             if (waiting != null) {
-                turn.grant(waiting, assigned(group, member));
+                turn.succeed(waiting, assigned(group, member));
                 // Its session was not renewed while it waited.
                 MemberSessions.renew(group, member, turn);
             }
@@ -105,19 +105,22 @@ final class SyncGroupRules {
         Trigger trigger = Trigger.other(lost + " did not sync");
         for (String memberId : lost) {
             ClassicMember member = group.find(memberId);
-            trigger = member == null ? trigger : Trigger.late(member, trigger.words());
+            trigger =
+                    member == null
+                            ? trigger
+                            : Trigger.rebalanceTimeout(member, trigger.description());
             group.remove(memberId);
             MemberSessions.end(group, memberId, turn);
         }
-        rebalance.beginOrGoOn(group, trigger, turn);
+        rebalance.startOrContinue(group, trigger, turn);
     }
 
-    private static SyncAnswer assigned(ClassicGroup group, ClassicMember member) {
-        return new SyncAnswer(group.protocolType(), group.protocolName(), member.assignment());
+    private static SyncResult assigned(ClassicGroup group, ClassicMember member) {
+        return new SyncResult(group.protocolType(), group.protocolName(), member.assignment());
     }
 
     /** KIP-559: a protocol type or name in the request must match the group's. */
-    private static @Nullable Rejected judgeProtocol(ClassicGroup group, Sync sync) {
+    private static @Nullable Rejection validateProtocol(ClassicGroup group, Sync sync) {
         boolean agrees =
                 (sync.protocolType() == null || sync.protocolType().equals(group.protocolType()))
                         && (sync.protocolName() == null
@@ -125,7 +128,7 @@ final class SyncGroupRules {
         if (agrees) {
             return null;
         }
-        return new Rejected(
+        return new Rejection(
                 ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 "group %s uses protocol %s %s, but member %s uses %s %s: rejoin the group"
                         .formatted(

@@ -6,16 +6,16 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.MigrationPolicy;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.ComeAgain;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.MemberIdRequired;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberSubscribed;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -52,24 +52,26 @@ final class ClassicJoins {
         this.conversions = conversions;
     }
 
-    void handle(ConsumerGroup group, Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
-        Rejected objection = objection(group, join);
-        if (objection != null) {
-            turn.refuse(reply, objection);
+    void handle(ConsumerGroup group, Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn) {
+        Rejection rejection = validate(group, join);
+        if (rejection != null) {
+            turn.reject(reply, rejection);
             return;
         }
         EmbeddedSubscription subscription;
         try {
             subscription = EmbeddedSubscription.read(preferred(join).metadata().bytes());
         } catch (MalformedEmbedded e) {
-            turn.refuse(reply, unreadable(group, join, e));
+            turn.reject(reply, unreadable(group, join, e));
             return;
         }
-        if (join.memberId().isEmpty() && join.instanceId() == null && join.canBeToldItsId()) {
+        if (join.memberId().isEmpty()
+                && join.instanceId() == null
+                && join.requiresKnownMemberId()) {
             // Only this response makes librdkafka drop the partitions of its earlier membership.
-            turn.grant(reply, new ComeAgain(newMemberId(join, turn)));
-        } else if (hasBeenThrownOut(group, join, subscription)) {
-            turn.refuse(reply, Refusals.unknownMember(group.id(), join.memberId()));
+            turn.succeed(reply, new MemberIdRequired(newMemberId(join, turn)));
+        } else if (wasRemoved(group, join, subscription)) {
+            turn.reject(reply, ConsumerGroupErrors.unknownMember(group.id(), join.memberId()));
         } else if (!join.memberId().isEmpty()) {
             join(group, join, subscription, reply, turn);
 
@@ -84,7 +86,7 @@ final class ClassicJoins {
      * commit for them if it were admitted. Kafka admits it; here it is rejected, so that it drops
      * those partitions.
      */
-    private static boolean hasBeenThrownOut(
+    private static boolean wasRemoved(
             ConsumerGroup group, Join join, EmbeddedSubscription subscription) {
         return join.instanceId() == null
                 && group.member(join.memberId()) == null
@@ -99,16 +101,16 @@ final class ClassicJoins {
         return join.protocols().getFirst();
     }
 
-    private @Nullable Rejected objection(ConsumerGroup group, Join join) {
+    private @Nullable Rejection validate(ConsumerGroup group, Join join) {
         if (conversions.policy() == MigrationPolicy.DISABLED) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     ("group %s has members with group.protocol consumer, and group.consumer.migration.policy is"
                                     + " disabled: set group.protocol=consumer, or stop them first")
                             .formatted(group.id()));
         }
-        if (settings.get().objectionToSessionTimeout(join.sessionTimeoutMs())
-                instanceof Rejected why) {
+        if (settings.get().validateSessionTimeout(join.sessionTimeoutMs())
+                instanceof Rejection why) {
             return why;
         }
         int sizeMax = settings.get().consumerMaxSize();
@@ -120,7 +122,7 @@ final class ClassicJoins {
                         && !join.protocols().isEmpty()
                         && group.sharesProtocolWith(join.protocols());
         if (!canTakePart) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     ("group %s is a consumer group and supports none of the protocols %s of protocol type %s: all"
                                     + " members must support a common protocol")
@@ -131,12 +133,11 @@ final class ClassicJoins {
         }
         return join.instanceId() == null || join.memberId().isEmpty()
                 ? null
-                : ClassicMemberRequests.objectionToInstance(
-                        group, join.memberId(), join.instanceId());
+                : ClassicMemberRequests.validateInstance(group, join.memberId(), join.instanceId());
     }
 
-    private static Rejected unreadable(ConsumerGroup group, Join join, MalformedEmbedded why) {
-        return new Rejected(
+    private static Rejection unreadable(ConsumerGroup group, Join join, MalformedEmbedded why) {
+        return new Rejection(
                 ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 ("cannot parse the subscription of a member of group %s with protocol %s, %s: use one of"
                                 + " Kafka's assignors")
@@ -147,7 +148,7 @@ final class ClassicJoins {
             ConsumerGroup group,
             Join join,
             EmbeddedSubscription subscription,
-            Reply<JoinAnswer> reply,
+            Reply<JoinResult> reply,
             Turn<GroupEntry> turn) {
         String memberId = join.memberId();
         ConsumerMember before =
@@ -155,9 +156,9 @@ final class ClassicJoins {
                         ? group.member(memberId)
                         : group.staticMember(join.instanceId());
         MemberSubscription wanted = wanted(before, join, subscription);
-        Rejected tooLarge = turn.objection(new MemberSubscribed(group.id(), memberId, wanted));
+        Rejection tooLarge = turn.rejection(new MemberSubscribed(group.id(), memberId, wanted));
         if (tooLarge != null) {
-            turn.refuse(reply, tooLarge);
+            turn.reject(reply, tooLarge);
             return;
         }
         boolean isReplaced = before != null && !before.id().equals(memberId);
@@ -175,13 +176,15 @@ final class ClassicJoins {
             return;
         }
         epochs.advance(
-                group, !wanted.wantsTheSameAs(before == null ? null : before.subscription()), turn);
+                group,
+                !wanted.hasSameTopicsAs(before == null ? null : before.subscription()),
+                turn);
         reconciler.step(
                 group,
                 memberId,
                 EmbeddedAssignment.partitionSet(subscription.owned(), turn.image()),
                 turn);
-        welcome(group, memberId, wanted, reply, turn);
+        respond(group, memberId, wanted, reply, turn);
     }
 
     private static MemberSubscription wanted(
@@ -201,18 +204,18 @@ final class ClassicJoins {
                 new ClassicMemberState(join.sessionTimeoutMs(), join.protocols()));
     }
 
-    private void welcome(
+    private void respond(
             ConsumerGroup group,
             String memberId,
             MemberSubscription subscription,
-            Reply<JoinAnswer> reply,
+            Reply<JoinResult> reply,
             Turn<GroupEntry> turn) {
         ConsumerMember member = Objects.requireNonNull(group.member(memberId), "it has joined");
         sessions.renew(group, member, turn);
         sessions.awaitSync(group, member, turn);
         ClassicMemberState classic =
                 Objects.requireNonNull(subscription.classic(), "it has just said");
-        turn.grant(
+        turn.succeed(
                 reply,
                 new Joined(
                         memberId,

@@ -3,19 +3,19 @@ package io.taffrail.gateway.coordinator.group.consumer;
 import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
-import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatAnswer;
+import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
 import io.taffrail.gateway.coordinator.group.classic.LeaveResult;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
-import io.taffrail.gateway.coordinator.group.classic.SyncAnswer;
+import io.taffrail.gateway.coordinator.group.classic.SyncResult;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,13 +42,13 @@ final class ClassicMemberRequests {
         this.removal = removal;
     }
 
-    void sync(ConsumerGroup group, Sync sync, Reply<SyncAnswer> reply, Turn<GroupEntry> turn) {
-        Rejected objection =
-                objection(group, sync.memberId(), sync.instanceId(), sync.generation());
+    void sync(ConsumerGroup group, Sync sync, Reply<SyncResult> reply, Turn<GroupEntry> turn) {
+        Rejection rejection =
+                validate(group, sync.memberId(), sync.instanceId(), sync.generation());
         ConsumerMember member = group.member(sync.memberId());
         ClassicMemberState classic = member == null ? null : member.subscription().classic();
-        if (objection != null || member == null || classic == null) {
-            turn.refuse(reply, orUnknown(objection, group, sync.memberId()));
+        if (rejection != null || member == null || classic == null) {
+            turn.reject(reply, orUnknown(rejection, group, sync.memberId()));
             return;
         }
         String protocolName = classic.preferred().name();
@@ -60,16 +60,16 @@ final class ClassicMemberRequests {
                 group.epoch() > member.epoch()
                         && member.assignment().state() != MemberState.UNREVOKED_PARTITIONS;
         if (!agrees) {
-            turn.refuse(reply, otherProtocol(group, sync, protocolName));
+            turn.reject(reply, otherProtocol(group, sync, protocolName));
         } else if (isOvertaken) {
             sessions.awaitJoin(group, member, turn);
-            turn.refuse(reply, rebalancing(group, member));
+            turn.reject(reply, rebalancing(group, member));
         } else {
-            MemberTimeouts.hasSynced(group, member, turn);
+            MemberTimeouts.onSynced(group, member, turn);
             sessions.renew(group, member, turn);
-            turn.grant(
+            turn.succeed(
                     reply,
-                    new SyncAnswer(CONSUMER, protocolName, assignment(member, classic, turn)));
+                    new SyncResult(CONSUMER, protocolName, assignment(member, classic, turn)));
         }
     }
 
@@ -90,13 +90,13 @@ final class ClassicMemberRequests {
     void heartbeat(
             ConsumerGroup group,
             Heartbeat beat,
-            Reply<ClassicHeartbeatAnswer> reply,
+            Reply<ClassicHeartbeatResult> reply,
             Turn<GroupEntry> turn) {
-        Rejected objection =
-                objection(group, beat.memberId(), beat.instanceId(), beat.generation());
+        Rejection rejection =
+                validate(group, beat.memberId(), beat.instanceId(), beat.generation());
         ConsumerMember member = group.member(beat.memberId());
-        if (objection != null || member == null) {
-            turn.refuse(reply, orUnknown(objection, group, beat.memberId()));
+        if (rejection != null || member == null) {
+            turn.reject(reply, orUnknown(rejection, group, beat.memberId()));
             return;
         }
         sessions.renew(group, member, turn);
@@ -104,9 +104,9 @@ final class ClassicMemberRequests {
         epochs.advance(group, false, turn);
         if (mustRejoin(group, member)) {
             sessions.awaitJoin(group, member, turn);
-            turn.refuse(reply, rebalancing(group, member));
+            turn.reject(reply, rebalancing(group, member));
         } else {
-            turn.grant(reply, ClassicHeartbeatAnswer.AND_WELL);
+            turn.succeed(reply, ClassicHeartbeatResult.AND_WELL);
         }
     }
 
@@ -128,19 +128,19 @@ final class ClassicMemberRequests {
         Map<String, ConsumerMember> gone = new LinkedHashMap<>();
         for (LeavingMember leaver : leave.leavers()) {
             ConsumerMember member = find(group, leaver.memberId(), leaver.instanceId());
-            Rejected objection = null;
+            Rejection rejection = null;
             if (member == null) {
-                objection =
+                rejection =
                         leaver.instanceId() == null
-                                ? Refusals.unknownMember(group.id(), leaver.memberId())
-                                : Refusals.unknownInstance(leaver.instanceId());
+                                ? ConsumerGroupErrors.unknownMember(group.id(), leaver.memberId())
+                                : ConsumerGroupErrors.unknownInstance(leaver.instanceId());
             } else if (!leaver.memberId().isEmpty() && leaver.instanceId() != null) {
-                objection = objectionToInstance(group, leaver.memberId(), leaver.instanceId());
+                rejection = validateInstance(group, leaver.memberId(), leaver.instanceId());
             }
-            if (member != null && objection == null) {
+            if (member != null && rejection == null) {
                 gone.put(member.id(), member);
             }
-            outcomes.add(new LeaveResult(leaver, objection));
+            outcomes.add(new LeaveResult(leaver, rejection));
         }
         gone.values().stream()
                 .findFirst()
@@ -148,7 +148,7 @@ final class ClassicMemberRequests {
                         group.recentRebalances()
                                 .add(turn.nowMs(), Cause.LEFT, first.subscription().clientId(), 0));
         removal.remove(group, List.copyOf(gone.values()), turn);
-        turn.grant(reply, List.copyOf(outcomes));
+        turn.succeed(reply, List.copyOf(outcomes));
     }
 
     private static @Nullable ConsumerMember find(
@@ -157,56 +157,56 @@ final class ClassicMemberRequests {
     }
 
     /** Checks that the instance id belongs to that member. */
-    static @Nullable Rejected objectionToInstance(
+    static @Nullable Rejection validateInstance(
             ConsumerGroup group, String memberId, String instanceId) {
         ConsumerMember owner = group.staticMember(instanceId);
         if (owner == null) {
-            return Refusals.unknownInstance(instanceId);
+            return ConsumerGroupErrors.unknownInstance(instanceId);
         }
         return owner.id().equals(memberId)
                 ? null
-                : Refusals.fencedInstance(memberId, instanceId, owner.id());
+                : ConsumerGroupErrors.fencedInstance(memberId, instanceId, owner.id());
     }
 
-    private static @Nullable Rejected objection(
+    private static @Nullable Rejection validate(
             ConsumerGroup group, String memberId, @Nullable String instanceId, int generation) {
         if (instanceId != null) {
-            Rejected ofInstance = objectionToInstance(group, memberId, instanceId);
+            Rejection ofInstance = validateInstance(group, memberId, instanceId);
             if (ofInstance != null) {
                 return ofInstance;
             }
         }
         ConsumerMember member = group.member(memberId);
         if (member == null) {
-            return Refusals.unknownMember(group.id(), memberId);
+            return ConsumerGroupErrors.unknownMember(group.id(), memberId);
         }
-        if (!member.speaksClassic()) {
-            return Refusals.notClassic(memberId);
+        if (!member.usesClassicProtocol()) {
+            return ConsumerGroupErrors.notClassic(memberId);
         }
         return generation == member.epoch()
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.ILLEGAL_GENERATION,
                         "member %s of group %s sent generation %d, but is at generation %d: rejoin the group"
                                 .formatted(memberId, group.id(), generation, member.epoch()));
     }
 
-    private static Rejected orUnknown(
-            @Nullable Rejected objection, ConsumerGroup group, String memberId) {
+    private static Rejection orUnknown(
+            @Nullable Rejection rejection, ConsumerGroup group, String memberId) {
         return Objects.requireNonNullElseGet(
-                objection, () -> Refusals.unknownMember(group.id(), memberId));
+                rejection, () -> ConsumerGroupErrors.unknownMember(group.id(), memberId));
     }
 
-    private static Rejected rebalancing(ConsumerGroup group, ConsumerMember member) {
-        return new Rejected(
+    private static Rejection rebalancing(ConsumerGroup group, ConsumerMember member) {
+        return new Rejection(
                 ErrorCode.REBALANCE_IN_PROGRESS,
                 ("group %s is at epoch %d, but member %s is at epoch %d with assignment changes pending:"
                                 + " rejoin the group")
                         .formatted(group.id(), group.epoch(), member.id(), member.epoch()));
     }
 
-    private static Rejected otherProtocol(ConsumerGroup group, Sync sync, String protocolName) {
-        return new Rejected(
+    private static Rejection otherProtocol(ConsumerGroup group, Sync sync, String protocolName) {
+        return new Rejection(
                 ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 "member %s of group %s joined with protocol consumer %s, but synced with %s %s: rejoin the group"
                         .formatted(

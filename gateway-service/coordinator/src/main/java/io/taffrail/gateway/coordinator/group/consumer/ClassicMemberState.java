@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The additional state of a member that uses the classic protocol in a KIP-848 group.
+ *
  * @param sessionTimeoutMs its own timeout, whereas other members use the coordinator's
  * @param protocols its supported protocols, in order of preference; at least one
  */

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ final class CommitRules {
 
     private CommitRules() {}
 
-    static @Nullable Rejected judge(
+    static @Nullable Rejection validate(
             ConsumerGroup group, String memberId, int memberEpoch, boolean isTransactional) {
         boolean isOutsider = memberEpoch < 0;
         if (isOutsider && !group.hasMembers()) {
@@ -22,31 +22,31 @@ final class CommitRules {
         }
         ConsumerMember member = group.member(memberId);
         if (member == null) {
-            return Refusals.unknownMember(group.id(), memberId);
+            return ConsumerGroupErrors.unknownMember(group.id(), memberId);
         }
         if (member.epoch() == memberEpoch) {
             return null;
         }
         ErrorCode reason =
-                isTransactional || member.speaksClassic()
+                isTransactional || member.usesClassicProtocol()
                         ? ErrorCode.ILLEGAL_GENERATION
                         : ErrorCode.STALE_MEMBER_EPOCH;
         return stale(reason, member, memberEpoch);
     }
 
-    static @Nullable Rejected judgeFetch(
+    static @Nullable Rejection validateFetch(
             ConsumerGroup group, @Nullable String memberId, int memberEpoch) {
         if (memberId == null && memberEpoch < 0) {
             return null;
         }
         ConsumerMember member = memberId == null ? null : group.member(memberId);
         if (member == null) {
-            return Refusals.unknownMember(group.id(), memberId == null ? "" : memberId);
+            return ConsumerGroupErrors.unknownMember(group.id(), memberId == null ? "" : memberId);
         }
         return member.epoch() == memberEpoch
                 ? null
                 : stale(
-                        member.speaksClassic()
+                        member.usesClassicProtocol()
                                 ? ErrorCode.ILLEGAL_GENERATION
                                 : ErrorCode.STALE_MEMBER_EPOCH,
                         member,
@@ -70,8 +70,8 @@ final class CommitRules {
                 && held.epochOf(topicId, partition) <= memberEpoch;
     }
 
-    private static Rejected stale(ErrorCode reason, ConsumerMember member, int memberEpoch) {
-        return new Rejected(
+    private static Rejection stale(ErrorCode reason, ConsumerMember member, int memberEpoch) {
+        return new Rejection(
                 reason,
                 "member epoch "
                         + memberEpoch

@@ -2,14 +2,14 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupType;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.RecentRebalances;
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a group with server-side assignment (KIP-848). It is stored in the log, and only
- * {@link Replay} changes it. The exceptions are the record of which topics were last checked, and
- * the causes of the latest rebalances.
+ * {@link ConsumerGroupReplay} changes it. The exceptions are the record of which topics were last
+ * checked, and the causes of the latest rebalances.
  */
-public final class ConsumerGroup implements Membership {
+public final class ConsumerGroup implements GroupMembership {
 
     /**
      * Kafka reserves epoch 1 for a group without an assignment, so the first assignment has epoch
@@ -94,7 +94,7 @@ public final class ConsumerGroup implements Membership {
     /** The last member's departure is written as the timestamp of the target assignment. */
     @Override
     public long emptySinceMs() {
-        return targetTimeMs > 0 ? targetTimeMs : Membership.super.emptySinceMs();
+        return targetTimeMs > 0 ? targetTimeMs : GroupMembership.super.emptySinceMs();
     }
 
     /** The target is computed once for each epoch. */
@@ -132,9 +132,9 @@ public final class ConsumerGroup implements Membership {
     }
 
     @Override
-    public @Nullable Rejected judgeCommit(
+    public @Nullable Rejection validateCommit(
             String memberId, @Nullable String instanceId, int generation, boolean transactional) {
-        return CommitRules.judge(this, memberId, generation, transactional);
+        return CommitRules.validate(this, memberId, generation, transactional);
     }
 
     @Override
@@ -152,8 +152,8 @@ public final class ConsumerGroup implements Membership {
     }
 
     @Override
-    public @Nullable Rejected judgeFetch(@Nullable String memberId, int memberEpoch) {
-        return CommitRules.judgeFetch(this, memberId, memberEpoch);
+    public @Nullable Rejection validateFetch(@Nullable String memberId, int memberEpoch) {
+        return CommitRules.validateFetch(this, memberId, memberEpoch);
     }
 
     /** Only heartbeats renew a session in this protocol. */
@@ -232,7 +232,7 @@ public final class ConsumerGroup implements Membership {
     }
 
     /** Cancels all timers of that member. */
-    public static void endTimers(String groupId, String memberId, Turn<GroupEntry> turn) {
+    public static void cancelTimers(String groupId, String memberId, Turn<GroupEntry> turn) {
         turn.cancel(new ConsumerTimer.SessionTimer(groupId, memberId));
         turn.cancel(new ConsumerTimer.RevocationTimer(groupId, memberId));
         turn.cancel(new ConsumerTimer.JoinTimer(groupId, memberId));
@@ -263,6 +263,7 @@ public final class ConsumerGroup implements Membership {
 
     /**
      * The assignor with the most votes, or else the first.
+     *
      * @param offered the assignors that the coordinator is configured with
      */
     Assignor assignor(List<Assignor> offered) {
@@ -277,7 +278,7 @@ public final class ConsumerGroup implements Membership {
     }
 
     /** Whether the topics may have changed since the last check. Returns true once per image. */
-    boolean seesAnew(MetadataImage image) {
+    boolean takeImageChange(MetadataImage image) {
         boolean isNew = checkedImage != image;
         checkedImage = image;
         return isNew;
@@ -287,7 +288,7 @@ public final class ConsumerGroup implements Membership {
      * Whether topics were created or deleted since regular expressions were resolved. Returns true
      * once per change.
      */
-    boolean resolvesAnew(long topicSet) {
+    boolean takeTopicSetChange(long topicSet) {
         boolean isNew = regexesCheckedAt != topicSet;
         regexesCheckedAt = topicSet;
         return isNew;

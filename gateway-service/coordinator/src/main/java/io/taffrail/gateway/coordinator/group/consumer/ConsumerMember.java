@@ -13,7 +13,7 @@ public record ConsumerMember(
     }
 
     /** Whether it uses JoinGroup and SyncGroup instead of KIP-848 heartbeats. */
-    boolean speaksClassic() {
+    boolean usesClassicProtocol() {
         return subscription.classic() != null;
     }
 }

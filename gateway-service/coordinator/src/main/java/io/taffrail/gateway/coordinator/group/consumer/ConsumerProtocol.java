@@ -8,8 +8,8 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -26,13 +26,13 @@ public final class ConsumerProtocol {
 
     private final Groups groups;
     private final Supplier<GroupSettings> settings;
-    private final Heartbeats heartbeats;
+    private final ConsumerHeartbeatRules heartbeats;
     private final MemberTimeouts sessions;
     private final MemberRemoval removal;
     private final GatewayMembers gatewayMembers;
     private final ClassicJoins classicJoins;
     private final ClassicMemberRequests classicRequests;
-    private final Replay replay;
+    private final ConsumerGroupReplay replay;
     private final Regexes regexes = new Regexes();
 
     /**
@@ -56,12 +56,12 @@ public final class ConsumerProtocol {
         var epochs = new GroupEpochs(settings, regexes);
         var reconciler = new Reconciler(sessions);
         this.heartbeats =
-                new Heartbeats(
+                new ConsumerHeartbeatRules(
                         groups, settings, epochs, sessions, removal, reconciler, conversions);
         this.classicJoins =
                 new ClassicJoins(settings, epochs, sessions, removal, reconciler, conversions);
         this.classicRequests = new ClassicMemberRequests(epochs, sessions, removal);
-        this.replay = new Replay(groups, regexes);
+        this.replay = new ConsumerGroupReplay(groups, regexes);
     }
 
     /** Whether this protocol handles classic members' requests for that group. */
@@ -72,6 +72,7 @@ public final class ConsumerProtocol {
 
     /**
      * Handles a request from a member that uses the classic protocol.
+     *
      * @param request for a group for which {@link #serves} is true
      */
     public void handleClassic(Call<?> call, ClassicRequest<?> request, Turn<GroupEntry> turn) {
@@ -87,7 +88,7 @@ public final class ConsumerProtocol {
             case ClassicRequest.Leave leave ->
                     classicRequests.leave(group, leave, call.replyTo(leave), turn);
             case ClassicRequest.Describe describe ->
-                    turn.refuse(
+                    turn.reject(
                             call.replyTo(describe),
                             ErrorCode.GROUP_ID_NOT_FOUND,
                             "Group " + describe.groupId() + " is not a classic group.");
@@ -97,36 +98,40 @@ public final class ConsumerProtocol {
     public void handle(Call<? extends ConsumerRequest<?>> call, Turn<GroupEntry> turn) {
         switch (call.request()) {
             case Heartbeat heartbeat -> handle(heartbeat, call.replyTo(heartbeat), turn);
-            case DescribeConsumerGroup asked -> {
-                Reply<ConsumerGroupDescription> reply = call.replyTo(asked);
-                ConsumerGroup group = find(asked.groupId());
+            case DescribeConsumerGroup requested -> {
+                Reply<ConsumerGroupDescription> reply = call.replyTo(requested);
+                ConsumerGroup group = find(requested.groupId());
                 if (group == null) {
-                    turn.refuse(reply, absence(asked.groupId()));
+                    turn.reject(reply, notFoundError(requested.groupId()));
                 } else {
-                    turn.grant(reply, Descriptions.of(group, settings.get().assignors()));
+                    turn.succeed(
+                            reply, ConsumerGroupDescriber.of(group, settings.get().assignors()));
                 }
             }
         }
     }
 
-    private void handle(Heartbeat asked, Reply<HeartbeatAnswer> reply, Turn<GroupEntry> turn) {
-        Rejected objection = HeartbeatChecks.objection(asked, settings.get().assignors());
-        if (objection == null) {
-            objection = GatewayMembers.objection(asked, turn.image());
+    private void handle(
+            Heartbeat requested, Reply<ConsumerHeartbeatResult> reply, Turn<GroupEntry> turn) {
+        Rejection rejection = HeartbeatChecks.validate(requested, settings.get().assignors());
+        if (rejection == null) {
+            rejection = GatewayMembers.validate(requested, turn.image());
         }
-        if (objection != null) {
-            turn.refuse(reply, objection);
+        if (rejection != null) {
+            turn.reject(reply, rejection);
             return;
         }
         Heartbeat heartbeat =
-                asked.memberId().isEmpty() ? asked.withMemberId(newMemberId(turn.newId())) : asked;
+                requested.memberId().isEmpty()
+                        ? requested.withMemberId(newMemberId(turn.newId()))
+                        : requested;
         if (!heartbeat.isLeave()) {
-            heartbeats.take(heartbeat, reply, turn);
+            heartbeats.handle(heartbeat, reply, turn);
             return;
         }
         ConsumerGroup group = find(heartbeat.groupId());
         if (group == null) {
-            turn.refuse(reply, absence(heartbeat.groupId()));
+            turn.reject(reply, notFoundError(heartbeat.groupId()));
         } else {
             removal.leave(group, heartbeat, reply, turn);
         }
@@ -149,7 +154,7 @@ public final class ConsumerProtocol {
     }
 
     public void replay(ConsumerEntry entry) {
-        replay.take(entry);
+        replay.apply(entry);
     }
 
     public void onLoaded(Turn<GroupEntry> turn) {
@@ -175,10 +180,10 @@ public final class ConsumerProtocol {
         return group != null && group.membership() instanceof ConsumerGroup ours ? ours : null;
     }
 
-    private Rejected absence(String groupId) {
+    private Rejection notFoundError(String groupId) {
         Group group = groups.find(groupId);
         return group == null || group.membership() == null
-                ? Refusals.unknownGroup(groupId)
-                : Refusals.otherProtocol(groupId);
+                ? ConsumerGroupErrors.unknownGroup(groupId)
+                : ConsumerGroupErrors.otherProtocol(groupId);
     }
 }

@@ -3,11 +3,11 @@ package io.taffrail.gateway.coordinator.group.consumer;
 import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
-import io.taffrail.gateway.coordinator.group.Membership;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.MigrationPolicy;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +26,14 @@ public interface Conversions {
                 }
 
                 @Override
-                public @Nullable Rejected objectionToUpgrade(
-                        String groupId, Membership other, Heartbeat joining) {
-                    return Refusals.otherProtocol(groupId);
+                public @Nullable Rejection validateUpgrade(
+                        String groupId, GroupMembership other, Heartbeat joining) {
+                    return ConsumerGroupErrors.otherProtocol(groupId);
                 }
 
                 @Override
-                public boolean upgrade(String groupId, Membership other, Turn<GroupEntry> turn) {
+                public boolean upgrade(
+                        String groupId, GroupMembership other, Turn<GroupEntry> turn) {
                     throw new IllegalStateException(groupId + " has no other protocol");
                 }
 
@@ -48,7 +49,7 @@ public interface Conversions {
 
                 @Override
                 public void rejoin(
-                        ClassicRequest.Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
+                        ClassicRequest.Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn) {
                     throw new IllegalStateException(join.groupId() + " has no other protocol");
                 }
             };
@@ -56,13 +57,14 @@ public interface Conversions {
     MigrationPolicy policy();
 
     /** Returns a rejection if the members of another protocol cannot be converted, or else null. */
-    @Nullable Rejected objectionToUpgrade(String groupId, Membership other, Heartbeat joining);
+    @Nullable Rejection validateUpgrade(String groupId, GroupMembership other, Heartbeat joining);
 
     /**
      * Rewrites the members in the log as members of this protocol.
+     *
      * @return whether the group was stable, so that every member has its partitions
      */
-    boolean upgrade(String groupId, Membership other, Turn<GroupEntry> turn);
+    boolean upgrade(String groupId, GroupMembership other, Turn<GroupEntry> turn);
 
     /**
      * @param remaining the members that stay in the group
@@ -73,5 +75,5 @@ public interface Conversions {
     void downgrade(ConsumerGroup group, Turn<GroupEntry> turn);
 
     /** Lets the classic protocol handle a join to a group that was just downgraded. */
-    void rejoin(ClassicRequest.Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn);
+    void rejoin(ClassicRequest.Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn);
 }

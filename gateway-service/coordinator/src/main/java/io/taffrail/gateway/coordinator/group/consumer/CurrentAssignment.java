@@ -4,8 +4,9 @@ import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 
 /**
  * A member's progress towards its target assignment.
- * @param epoch the epoch that its heartbeats must have; {@link Heartbeat#LEAVE_FOR_A_WHILE} for a
- * static member that has left temporarily
+ *
+ * @param epoch the epoch that its heartbeats must have; {@link Heartbeat#LEAVE_STATIC} for a static
+ *     member that has left temporarily
  * @param previousEpoch still accepted, in case the response with the new epoch was lost
  * @param assigned the partitions that it may read
  * @param pendingRevocation the partitions that it must revoke, and has not yet
@@ -38,7 +39,7 @@ public record CurrentAssignment(
     /** A static member keeps its partitions while it is away. */
     CurrentAssignment away() {
         return new CurrentAssignment(
-                Heartbeat.LEAVE_FOR_A_WHILE,
+                Heartbeat.LEAVE_STATIC,
                 previousEpoch,
                 MemberState.STABLE,
                 assigned,
@@ -46,7 +47,7 @@ public record CurrentAssignment(
     }
 
     boolean isAway() {
-        return epoch == Heartbeat.LEAVE_FOR_A_WHILE;
+        return epoch == Heartbeat.LEAVE_STATIC;
     }
 
     /** For the member that replaces this static member after it has left. */

@@ -4,9 +4,9 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.link.GatewayLife;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -43,7 +43,7 @@ final class GatewayMembers {
         }
         for (Group group : groups.all()) {
             if (group.membership() instanceof ConsumerGroup ours) {
-                letGo(ours, life -> life.endsBetween(before, now), turn);
+                removeMembers(ours, incarnation -> incarnation.endsBetween(before, now), turn);
             }
         }
     }
@@ -57,18 +57,19 @@ final class GatewayMembers {
      * previous coordinator.
      */
     void onLoaded(ConsumerGroup group, Turn<GroupEntry> turn) {
-        letGo(group, life -> life.isOutside(turn.image()), turn);
+        removeMembers(group, incarnation -> incarnation.isInactive(turn.image()), turn);
     }
 
     /** Removes them together, so that there is only one rebalance. */
-    private void letGo(ConsumerGroup group, Predicate<GatewayLife> isOver, Turn<GroupEntry> turn) {
+    private void removeMembers(
+            ConsumerGroup group, Predicate<GatewayIncarnation> isOver, Turn<GroupEntry> turn) {
         Map<String, Boolean> known = new HashMap<>();
         List<ConsumerMember> gone =
                 group.members().stream()
                         .filter(member ->
                                 known.computeIfAbsent(
                                         member.subscription().clientId(),
-                                        clientId -> is(clientId, isOver)))
+                                        clientId -> matches(clientId, isOver)))
                         .toList();
         if (!gone.isEmpty()) {
             LOG.info(
@@ -84,19 +85,21 @@ final class GatewayMembers {
     }
 
     /** Rejects a joining member whose gateway has ended since it sent the request. */
-    static @Nullable Rejected objection(Heartbeat heartbeat, MetadataImage image) {
+    static @Nullable Rejection validate(Heartbeat heartbeat, MetadataImage image) {
         boolean isOutside =
-                heartbeat.isJoin() && is(heartbeat.clientId(), life -> life.isOutside(image));
+                heartbeat.isJoin()
+                        && matches(
+                                heartbeat.clientId(), incarnation -> incarnation.isInactive(image));
         return isOutside
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.COORDINATOR_NOT_AVAILABLE,
                         heartbeat.clientId()
                                 + " is fenced, so its streams cannot join a group: retry when it has rejoined the cluster")
                 : null;
     }
 
-    private static boolean is(String clientId, Predicate<GatewayLife> so) {
-        GatewayLife life = GatewayLife.of(clientId);
-        return life != null && so.test(life);
+    private static boolean matches(String clientId, Predicate<GatewayIncarnation> condition) {
+        GatewayIncarnation incarnation = GatewayIncarnation.of(clientId);
+        return incarnation != null && condition.test(incarnation);
     }
 }

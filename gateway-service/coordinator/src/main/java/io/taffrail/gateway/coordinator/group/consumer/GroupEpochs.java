@@ -5,8 +5,8 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.assign.AssignmentInput;
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
+import io.taffrail.gateway.coordinator.group.assign.AssignorMember;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.gateway.coordinator.group.assign.Subscriber;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.GroupEpoch;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberTarget;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.TargetEpoch;
@@ -40,6 +40,7 @@ final class GroupEpochs {
 
     /**
      * Resolves the group's regular expressions again if topics were created or deleted.
+     *
      * @param isVisible whether the requesting client may describe a topic
      * @return whether any expression now matches different topics
      */
@@ -60,14 +61,14 @@ final class GroupEpochs {
     void advance(
             ConsumerGroup group, boolean hasChanged, boolean hasNewTopics, Turn<GroupEntry> turn) {
         boolean isFirst = group.epoch() == ConsumerGroup.EPOCH_BEFORE_FIRST;
-        boolean isNewImage = group.seesAnew(turn.image());
-        boolean mustRise = hasNewTopics || hasChanged || isFirst;
-        if (mustRise || isNewImage) {
+        boolean isNewImage = group.takeImageChange(turn.image());
+        boolean mustBump = hasNewTopics || hasChanged || isFirst;
+        if (mustBump || isNewImage) {
             long hash = TopicsHash.of(group.groupSubscriptions(), turn.image());
-            if (mustRise || hash != group.topicsHash()) {
+            if (mustBump || hash != group.topicsHash()) {
                 Cause cause = hasChanged ? Cause.JOINED : Cause.OTHER;
                 group.recentRebalances().add(turn.nowMs(), cause, "", 0);
-                rise(group, hash, turn);
+                bumpEpoch(group, hash, turn);
             }
         }
         if (group.epoch() > group.targetEpoch()) {
@@ -76,8 +77,8 @@ final class GroupEpochs {
     }
 
     /** Bumps the epoch after a member was removed. */
-    static void rise(ConsumerGroup group, Turn<GroupEntry> turn) {
-        rise(group, TopicsHash.of(group.groupSubscriptions(), turn.image()), turn);
+    static void bumpEpoch(ConsumerGroup group, Turn<GroupEntry> turn) {
+        bumpEpoch(group, TopicsHash.of(group.groupSubscriptions(), turn.image()), turn);
         if (!group.hasMembers()) {
             // The retention period of the group's offsets starts now.
             turn.write(
@@ -86,7 +87,7 @@ final class GroupEpochs {
         }
     }
 
-    private static void rise(ConsumerGroup group, long topicsHash, Turn<GroupEntry> turn) {
+    private static void bumpEpoch(ConsumerGroup group, long topicsHash, Turn<GroupEntry> turn) {
         turn.write(new GroupEpoch(group.id(), new GroupEpoch.Value(group.epoch() + 1, topicsHash)));
     }
 
@@ -102,21 +103,21 @@ final class GroupEpochs {
         turn.write(new TargetEpoch(group.id(), new TargetEpoch.Value(group.epoch(), turn.nowMs())));
     }
 
-    private record Wants(List<String> names, String regex) {}
+    private record SubscriptionKey(List<String> names, String regex) {}
 
     private static AssignmentInput input(ConsumerGroup group, MetadataImage image) {
         Map<UUID, Integer> counts = new HashMap<>();
-        Map<Wants, Set<UUID>> known = new HashMap<>();
-        List<Subscriber> members = new ArrayList<>(group.size());
+        Map<SubscriptionKey, Set<UUID>> known = new HashMap<>();
+        List<AssignorMember> members = new ArrayList<>(group.size());
         for (ConsumerMember member : group.members()) {
             MemberSubscription subscription = member.subscription();
             String regex = subscription.regex();
-            var wants = new Wants(subscription.topicNames(), regex == null ? "" : regex);
+            var key = new SubscriptionKey(subscription.topicNames(), regex == null ? "" : regex);
             Set<UUID> topics =
                     known.computeIfAbsent(
-                            wants, w -> topics(group.groupSubscriptions(), w, image, counts));
+                            key, w -> topics(group.groupSubscriptions(), w, image, counts));
             members.add(
-                    new Subscriber(
+                    new AssignorMember(
                             member.id(),
                             subscription.instanceId(),
                             topics,
@@ -127,11 +128,11 @@ final class GroupEpochs {
 
     private static Set<UUID> topics(
             GroupSubscriptions groupSubscriptions,
-            Wants wants,
+            SubscriptionKey key,
             MetadataImage image,
             Map<UUID, Integer> counts) {
-        Set<String> names = new HashSet<>(wants.names());
-        names.addAll(groupSubscriptions.topicsOf(wants.regex()));
+        Set<String> names = new HashSet<>(key.names());
+        names.addAll(groupSubscriptions.topicsOf(key.regex()));
         Set<UUID> topics = new HashSet<>();
         for (String name : names) {
             TopicImage topic = image.topic(name);

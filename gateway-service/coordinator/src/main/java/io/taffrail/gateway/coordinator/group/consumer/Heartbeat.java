@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member's heartbeat, with which it also joins, leaves and reports changes (KIP-848). A null
  * field is unchanged since its last heartbeat.
+ *
  * @param memberId empty if the coordinator must generate one (version 0)
- * @param memberEpoch {@link #JOIN}, {@link #LEAVE}, {@link #LEAVE_FOR_A_WHILE}, or the member's
- * epoch
+ * @param memberEpoch {@link #JOIN}, {@link #LEAVE}, {@link #LEAVE_STATIC}, or the member's epoch
  * @param rebalanceTimeoutMs how long it may take to revoke partitions; -1 if unchanged
  * @param owned the partitions that it currently owns
- * @param makesOwnId whether the request version requires a client-generated member id (version 1)
+ * @param hasClientGeneratedId whether the request version requires a client-generated member id
+ *     (version 1)
  * @param isVisible whether the client may describe the topic with that name; a regular expression
- * matches only such topics
+ *     matches only such topics
  */
 public record Heartbeat(
         String groupId,
@@ -30,15 +31,15 @@ public record Heartbeat(
         @Nullable PartitionSet owned,
         String clientId,
         String clientHost,
-        boolean makesOwnId,
+        boolean hasClientGeneratedId,
         Predicate<String> isVisible)
-        implements ConsumerRequest<HeartbeatAnswer> {
+        implements ConsumerRequest<ConsumerHeartbeatResult> {
 
     public static final int JOIN = 0;
     public static final int LEAVE = -1;
 
     /** A static member leaves temporarily, and keeps its partitions for its return. */
-    public static final int LEAVE_FOR_A_WHILE = -2;
+    public static final int LEAVE_STATIC = -2;
 
     static final int UNCHANGED_MS = -1;
 
@@ -56,7 +57,7 @@ public record Heartbeat(
             @Nullable PartitionSet owned,
             String clientId,
             String clientHost,
-            boolean makesOwnId) {
+            boolean hasClientGeneratedId) {
         this(
                 groupId,
                 memberId,
@@ -70,7 +71,7 @@ public record Heartbeat(
                 owned,
                 clientId,
                 clientHost,
-                makesOwnId,
+                hasClientGeneratedId,
                 _ -> true);
     }
 
@@ -79,7 +80,7 @@ public record Heartbeat(
     }
 
     boolean isLeave() {
-        return memberEpoch == LEAVE || memberEpoch == LEAVE_FOR_A_WHILE;
+        return memberEpoch == LEAVE || memberEpoch == LEAVE_STATIC;
     }
 
     /** Whether all fields are set, as after an error. The response is then a full one too. */
@@ -103,7 +104,7 @@ public record Heartbeat(
                 owned,
                 clientId,
                 clientHost,
-                makesOwnId,
+                hasClientGeneratedId,
                 isVisible);
     }
 }

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -12,65 +12,67 @@ final class HeartbeatChecks {
 
     private HeartbeatChecks() {}
 
-    static @Nullable Rejected objection(Heartbeat heartbeat, List<Assignor> offered) {
-        Rejected ofIds = objectionToIds(heartbeat);
+    static @Nullable Rejection validate(Heartbeat heartbeat, List<Assignor> offered) {
+        Rejection ofIds = validateIds(heartbeat);
         if (ofIds != null) {
             return ofIds;
         }
-        Rejected ofEpoch =
-                heartbeat.isJoin() ? objectionToJoin(heartbeat) : objectionToEpoch(heartbeat);
-        return ofEpoch != null ? ofEpoch : objectionToAssignor(heartbeat.assignor(), offered);
+        Rejection ofEpoch = heartbeat.isJoin() ? validateJoin(heartbeat) : validateEpoch(heartbeat);
+        return ofEpoch != null ? ofEpoch : validateAssignor(heartbeat.assignor(), offered);
     }
 
-    private static @Nullable Rejected objectionToIds(Heartbeat heartbeat) {
-        boolean mustKnowItself =
-                heartbeat.makesOwnId()
+    private static @Nullable Rejection validateIds(Heartbeat heartbeat) {
+        boolean needsMemberId =
+                heartbeat.hasClientGeneratedId()
                         || heartbeat.memberEpoch() > 0
                         || heartbeat.memberEpoch() == Heartbeat.LEAVE;
-        if (mustKnowItself && isEmpty(heartbeat.memberId())) {
-            return Refusals.invalid("MemberId can't be empty.");
+        if (needsMemberId && isEmpty(heartbeat.memberId())) {
+            return ConsumerGroupErrors.invalid("MemberId can't be empty.");
         }
         if (isEmpty(heartbeat.groupId())) {
-            return Refusals.invalid("GroupId can't be empty.");
+            return ConsumerGroupErrors.invalid("GroupId can't be empty.");
         }
         if (isEmpty(heartbeat.instanceId())) {
-            return Refusals.invalid("InstanceId can't be empty.");
+            return ConsumerGroupErrors.invalid("InstanceId can't be empty.");
         }
-        return isEmpty(heartbeat.rackId()) ? Refusals.invalid("RackId can't be empty.") : null;
+        return isEmpty(heartbeat.rackId())
+                ? ConsumerGroupErrors.invalid("RackId can't be empty.")
+                : null;
     }
 
-    private static @Nullable Rejected objectionToJoin(Heartbeat heartbeat) {
+    private static @Nullable Rejection validateJoin(Heartbeat heartbeat) {
         if (heartbeat.rebalanceTimeoutMs() == Heartbeat.UNCHANGED_MS) {
-            return Refusals.invalid("RebalanceTimeoutMs must be provided in first request.");
+            return ConsumerGroupErrors.invalid(
+                    "RebalanceTimeoutMs must be provided in first request.");
         }
         if (heartbeat.owned() == null || !heartbeat.owned().isEmpty()) {
-            return Refusals.invalid("TopicPartitions must be empty when (re-)joining.");
+            return ConsumerGroupErrors.invalid("TopicPartitions must be empty when (re-)joining.");
         }
         if (heartbeat.topicNames() == null && heartbeat.topicRegex() == null) {
-            return Refusals.invalid(
+            return ConsumerGroupErrors.invalid(
                     "Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when"
                             + " (re-)joining.");
         }
         return null;
     }
 
-    private static @Nullable Rejected objectionToEpoch(Heartbeat heartbeat) {
+    private static @Nullable Rejection validateEpoch(Heartbeat heartbeat) {
         int epoch = heartbeat.memberEpoch();
-        if (epoch == Heartbeat.LEAVE_FOR_A_WHILE && heartbeat.instanceId() == null) {
-            return Refusals.invalid("InstanceId can't be null.");
+        if (epoch == Heartbeat.LEAVE_STATIC && heartbeat.instanceId() == null) {
+            return ConsumerGroupErrors.invalid("InstanceId can't be null.");
         }
-        return epoch < Heartbeat.LEAVE_FOR_A_WHILE
-                ? Refusals.invalid("MemberEpoch is invalid.")
+        return epoch < Heartbeat.LEAVE_STATIC
+                ? ConsumerGroupErrors.invalid("MemberEpoch is invalid.")
                 : null;
     }
 
-    private static @Nullable Rejected objectionToAssignor(
+    private static @Nullable Rejection validateAssignor(
             @Nullable String assignor, List<Assignor> offered) {
         if (assignor == null || offered.stream().anyMatch(a -> a.name().equals(assignor))) {
             return null;
         }
         String supported = offered.stream().map(Assignor::name).collect(Collectors.joining(", "));
-        return new Rejected(
+        return new Rejection(
                 ErrorCode.UNSUPPORTED_ASSIGNOR,
                 "ServerAssignor "
                         + assignor

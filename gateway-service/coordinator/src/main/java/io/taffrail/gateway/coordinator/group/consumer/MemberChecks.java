@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that a heartbeat comes from the member that it names (KIP-848, KIP-345). */
@@ -21,54 +21,55 @@ final class MemberChecks {
      * @param member the result of {@link #find}
      * @param sizeMax the maximum number of members
      */
-    static @Nullable Rejected objection(
+    static @Nullable Rejection validate(
             ConsumerGroup group,
             Heartbeat heartbeat,
             @Nullable ConsumerMember member,
             int sizeMax) {
         if (member == null) {
-            return heartbeat.isJoin() ? objectionToSize(group, sizeMax) : unknown(heartbeat);
+            return heartbeat.isJoin() ? validateSize(group, sizeMax) : unknown(heartbeat);
         }
         String instanceId = heartbeat.instanceId();
         if (heartbeat.isJoin()) {
             // A joining member owns nothing, so a member whose client has lost its state may start
             // again. But an instance id belongs to its member until that member leaves or expires.
             return instanceId == null
-                            || !isNamed(member, instanceId)
+                            || !hasInstanceId(member, instanceId)
                             || member.id().equals(heartbeat.memberId())
                             || member.assignment().isAway()
-                            || member.speaksClassic()
+                            || member.usesClassicProtocol()
                     ? null
                     : unreleased(heartbeat.memberId(), instanceId, member.id());
         }
         if (instanceId != null && !member.id().equals(heartbeat.memberId())) {
-            return Refusals.fencedInstance(heartbeat.memberId(), instanceId, member.id());
+            return ConsumerGroupErrors.fencedInstance(
+                    heartbeat.memberId(), instanceId, member.id());
         }
-        return objectionToEpoch(heartbeat, member);
+        return validateEpoch(heartbeat, member);
     }
 
-    private static boolean isNamed(ConsumerMember member, String instanceId) {
+    private static boolean hasInstanceId(ConsumerMember member, String instanceId) {
         return instanceId.equals(member.subscription().instanceId());
     }
 
-    private static @Nullable Rejected objectionToSize(ConsumerGroup group, int sizeMax) {
+    private static @Nullable Rejection validateSize(ConsumerGroup group, int sizeMax) {
         return group.size() < sizeMax ? null : full(sizeMax);
     }
 
-    static Rejected full(int sizeMax) {
-        return new Rejected(
+    static Rejection full(int sizeMax) {
+        return new Rejection(
                 ErrorCode.GROUP_MAX_SIZE_REACHED,
                 "The consumer group has reached its maximum capacity of " + sizeMax + " members.");
     }
 
-    private static Rejected unknown(Heartbeat heartbeat) {
+    private static Rejection unknown(Heartbeat heartbeat) {
         return heartbeat.instanceId() == null
-                ? Refusals.unknownMember(heartbeat.groupId(), heartbeat.memberId())
-                : Refusals.unknownInstance(heartbeat.instanceId());
+                ? ConsumerGroupErrors.unknownMember(heartbeat.groupId(), heartbeat.memberId())
+                : ConsumerGroupErrors.unknownInstance(heartbeat.instanceId());
     }
 
-    private static Rejected unreleased(String memberId, String instanceId, String ownerId) {
-        return new Rejected(
+    private static Rejection unreleased(String memberId, String instanceId, String ownerId) {
+        return new Rejection(
                 ErrorCode.UNRELEASED_INSTANCE_ID,
                 "Static member "
                         + memberId
@@ -79,30 +80,32 @@ final class MemberChecks {
                         + " member.");
     }
 
-    private static @Nullable Rejected objectionToEpoch(Heartbeat heartbeat, ConsumerMember member) {
-        int said = heartbeat.memberEpoch();
-        if (said > member.epoch()) {
-            return fenced("greater", said, member.epoch());
+    private static @Nullable Rejection validateEpoch(Heartbeat heartbeat, ConsumerMember member) {
+        int received = heartbeat.memberEpoch();
+        if (received > member.epoch()) {
+            return fenced("greater", received, member.epoch());
         }
         // The response with the new epoch may have been lost. That is harmless if the member owns
         // nothing beyond the assignment in that response.
         boolean isLate =
-                said == member.assignment().previousEpoch()
+                received == member.assignment().previousEpoch()
                         && heartbeat.owned() != null
                         && member.assignment()
                                 .assigned()
                                 .partitions()
                                 .containsAll(heartbeat.owned());
-        return said == member.epoch() || isLate ? null : fenced("smaller", said, member.epoch());
+        return received == member.epoch() || isLate
+                ? null
+                : fenced("smaller", received, member.epoch());
     }
 
-    private static Rejected fenced(String how, int said, int known) {
-        return new Rejected(
+    private static Rejection fenced(String how, int received, int known) {
+        return new Rejection(
                 ErrorCode.FENCED_MEMBER_EPOCH,
                 "The consumer group member has a "
                         + how
                         + " member epoch ("
-                        + said
+                        + received
                         + ") than the one known by the group coordinator ("
                         + known
                         + "). The member must abandon all its partitions and rejoin.");

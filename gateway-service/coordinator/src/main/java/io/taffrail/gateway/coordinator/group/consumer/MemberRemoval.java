@@ -25,24 +25,26 @@ final class MemberRemoval {
     void leave(
             ConsumerGroup group,
             Heartbeat heartbeat,
-            Reply<HeartbeatAnswer> reply,
+            Reply<ConsumerHeartbeatResult> reply,
             Turn<GroupEntry> turn) {
         ConsumerMember member = MemberChecks.find(group, heartbeat);
         String instanceId = heartbeat.instanceId();
         if (member == null) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     instanceId == null
-                            ? Refusals.unknownMember(group.id(), heartbeat.memberId())
-                            : Refusals.unknownInstance(instanceId));
+                            ? ConsumerGroupErrors.unknownMember(group.id(), heartbeat.memberId())
+                            : ConsumerGroupErrors.unknownInstance(instanceId));
             return;
         }
         if (instanceId != null && !member.id().equals(heartbeat.memberId())) {
-            turn.refuse(
-                    reply, Refusals.fencedInstance(heartbeat.memberId(), instanceId, member.id()));
+            turn.reject(
+                    reply,
+                    ConsumerGroupErrors.fencedInstance(
+                            heartbeat.memberId(), instanceId, member.id()));
             return;
         }
-        if (heartbeat.memberEpoch() == Heartbeat.LEAVE_FOR_A_WHILE) {
+        if (heartbeat.memberEpoch() == Heartbeat.LEAVE_STATIC) {
             turn.write(new MemberAssigned(group.id(), member.id(), member.assignment().away()));
             turn.cancel(new RevocationTimer(group.id(), member.id()));
         } else {
@@ -50,7 +52,8 @@ final class MemberRemoval {
                     .add(turn.nowMs(), Cause.LEFT, member.subscription().clientId(), 0);
             remove(group, List.of(member), turn);
         }
-        turn.grant(reply, new HeartbeatAnswer(member.id(), heartbeat.memberEpoch(), 0, null));
+        turn.succeed(
+                reply, new ConsumerHeartbeatResult(member.id(), heartbeat.memberEpoch(), 0, null));
     }
 
     /** Removes members. The others get their partitions with the next epoch or generation. */
@@ -59,7 +62,7 @@ final class MemberRemoval {
             return;
         }
         for (ConsumerMember member : gone) {
-            forget(group, member, turn);
+            deleteEntries(group, member, turn);
             Regexes.dropIfUnused(group, member.subscription().regex(), turn);
         }
         // A downgrade does not bump the epoch: in a new generation, members would have to discard
@@ -67,7 +70,7 @@ final class MemberRemoval {
         if (conversions.canDowngrade(List.copyOf(group.members()))) {
             conversions.downgrade(group, turn);
         } else {
-            GroupEpochs.rise(group, turn);
+            GroupEpochs.bumpEpoch(group, turn);
         }
     }
 
@@ -75,16 +78,17 @@ final class MemberRemoval {
     void replace(
             ConsumerGroup group, ConsumerMember former, String memberId, Turn<GroupEntry> turn) {
         var target = group.target(former.id());
-        forget(group, former, turn);
+        deleteEntries(group, former, turn);
         turn.write(new MemberSubscribed(group.id(), memberId, former.subscription()));
         turn.write(new MemberTarget(group.id(), memberId, target));
         turn.write(new MemberAssigned(group.id(), memberId, former.assignment().inherited()));
     }
 
-    private static void forget(ConsumerGroup group, ConsumerMember member, Turn<GroupEntry> turn) {
+    private static void deleteEntries(
+            ConsumerGroup group, ConsumerMember member, Turn<GroupEntry> turn) {
         turn.write(new MemberAssigned(group.id(), member.id(), null));
         turn.write(new MemberTarget(group.id(), member.id(), null));
         turn.write(new MemberSubscribed(group.id(), member.id(), null));
-        MemberTimeouts.endAll(group, member, turn);
+        MemberTimeouts.cancelAll(group, member, turn);
     }
 }

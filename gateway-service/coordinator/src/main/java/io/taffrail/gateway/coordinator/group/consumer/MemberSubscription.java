@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member's identity and subscription.
+ *
  * @param instanceId its static instance id (KIP-345), or null
  * @param topicNames sorted and distinct
  * @param topicRegex empty for none
@@ -61,7 +62,7 @@ public record MemberSubscription(
                     heartbeat.clientId(),
                     heartbeat.clientHost(),
                     names == null ? List.of() : names,
-                    said(heartbeat.topicRegex(), ""),
+                    reportedOr(heartbeat.topicRegex(), ""),
                     timeoutMs,
                     heartbeat.assignor());
         }
@@ -71,17 +72,17 @@ public record MemberSubscription(
                 heartbeat.clientId(),
                 heartbeat.clientHost(),
                 names == null ? before.topicNames : names,
-                said(heartbeat.topicRegex(), before.topicRegex),
+                reportedOr(heartbeat.topicRegex(), before.topicRegex),
                 timeoutMs == NO_TIMEOUT_MS ? before.rebalanceTimeoutMs : timeoutMs,
                 orElse(heartbeat.assignor(), before.assignor));
     }
 
-    private static @Nullable String orElse(@Nullable String said, @Nullable String before) {
-        return said == null ? before : said;
+    private static @Nullable String orElse(@Nullable String reported, @Nullable String before) {
+        return reported == null ? before : reported;
     }
 
-    private static String said(@Nullable String said, String before) {
-        return said == null ? before : said;
+    private static String reportedOr(@Nullable String reported, String before) {
+        return reported == null ? before : reported;
     }
 
     /** Null for none. */
@@ -89,7 +90,7 @@ public record MemberSubscription(
         return topicRegex.isEmpty() ? null : topicRegex;
     }
 
-    boolean wantsTheSameAs(@Nullable MemberSubscription other) {
+    boolean hasSameTopicsAs(@Nullable MemberSubscription other) {
         List<String> names = other == null ? List.of() : other.topicNames;
         String regex = other == null ? null : other.regex();
         return topicNames.equals(names) && Objects.equals(regex(), regex);

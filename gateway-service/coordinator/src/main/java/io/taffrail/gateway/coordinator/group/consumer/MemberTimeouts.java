@@ -57,12 +57,12 @@ final class MemberTimeouts {
         turn.schedule(new SyncTimer(group.id(), member.id()), rebalanceTimeoutMs(member));
     }
 
-    static void hasSynced(ConsumerGroup group, ConsumerMember member, Turn<GroupEntry> turn) {
+    static void onSynced(ConsumerGroup group, ConsumerMember member, Turn<GroupEntry> turn) {
         turn.cancel(new SyncTimer(group.id(), member.id()));
     }
 
-    static void endAll(ConsumerGroup group, ConsumerMember member, Turn<GroupEntry> turn) {
-        ConsumerGroup.endTimers(group.id(), member.id(), turn);
+    static void cancelAll(ConsumerGroup group, ConsumerMember member, Turn<GroupEntry> turn) {
+        ConsumerGroup.cancelTimers(group.id(), member.id(), turn);
     }
 
     private static int rebalanceTimeoutMs(ConsumerMember member) {
@@ -88,7 +88,7 @@ final class MemberTimeouts {
                     case SessionTimer _ -> true;
                     case RevocationTimer _ ->
                             member.assignment().state() == MemberState.UNREVOKED_PARTITIONS;
-                    case JoinTimer _, SyncTimer _ -> member.speaksClassic();
+                    case JoinTimer _, SyncTimer _ -> member.usesClassicProtocol();
                 };
         if (isGone) {
             LOG.info(

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * partitions that are not in the target, and acknowledges that through its owned partitions. It
  * then moves to the target's epoch and gets the partitions that are free. The rest follow as other
  * members revoke them.
+ *
  * @param targetEpoch the epoch of the target assignment
  * @param target this member's target assignment
  * @param owned the partitions that the member reports as owned, or null if it reported none
@@ -17,7 +18,7 @@ record Reconciliation(
         int targetEpoch,
         PartitionSet target,
         @Nullable PartitionSet owned,
-        PartitionSet.Choice isFree) {
+        PartitionSet.Filter isFree) {
 
     /** The member's assignment after this heartbeat; unchanged if there is nothing to do. */
     CurrentAssignment next(CurrentAssignment now) {

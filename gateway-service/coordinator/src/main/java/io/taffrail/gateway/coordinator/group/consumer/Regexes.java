@@ -70,7 +70,7 @@ final class Regexes {
 
     /** Writes the resolutions that have changed, and returns whether there were any. */
     boolean refresh(ConsumerGroup group, Predicate<String> isVisible, Turn<GroupEntry> turn) {
-        if (!group.resolvesAnew(topicSet)) {
+        if (!group.takeTopicSetChange(topicSet)) {
             return false;
         }
         boolean hasChanged = false;

@@ -24,7 +24,7 @@ final class TopicRegex {
     /**
      * The limit in characters with repetitions expanded. A longer expression is not even compiled.
      */
-    private static final int WRITTEN_OUT_MAX = 200_000;
+    private static final int EXPANDED_LENGTH_MAX = 200_000;
 
     /** RE2 rejects expressions that repeat anything more often, including nested repetitions. */
     private static final int REPETITIONS_MAX = 1_000;
@@ -46,7 +46,7 @@ final class TopicRegex {
                             + LENGTH_MAX
                             + ": shorten it.");
         }
-        if (text.length() * repetitions(text) > WRITTEN_OUT_MAX) {
+        if (text.length() * repetitions(text) > EXPANDED_LENGTH_MAX) {
             throw tooLarge(text);
         }
         try {

@@ -68,7 +68,7 @@ final class Downgrade {
         members.forEach(member -> offers.put(member.id(), classic(member).protocols()));
         int epoch = group.epoch();
         group.erase(turn);
-        members.forEach(member -> ConsumerGroup.endTimers(group.id(), member.id(), turn));
+        members.forEach(member -> ConsumerGroup.cancelTimers(group.id(), member.id(), turn));
         LOG.info(
                 "group {} with {} members was downgraded to a classic group at generation {}",
                 group.id(),

@@ -3,19 +3,19 @@ package io.taffrail.gateway.coordinator.group.convert;
 import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.MigrationPolicy;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroup;
 import io.taffrail.gateway.coordinator.group.classic.ClassicProtocol;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerGroup;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerMember;
 import io.taffrail.gateway.coordinator.group.consumer.Conversions;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,17 +44,17 @@ public final class OnlineMigration implements Conversions {
     }
 
     @Override
-    public @Nullable Rejected objectionToUpgrade(
-            String groupId, Membership other, Heartbeat joining) {
-        return upgrade.objection(classic(groupId, other), joining);
+    public @Nullable Rejection validateUpgrade(
+            String groupId, GroupMembership other, Heartbeat joining) {
+        return upgrade.validate(classic(groupId, other), joining);
     }
 
     @Override
-    public boolean upgrade(String groupId, Membership other, Turn<GroupEntry> turn) {
+    public boolean upgrade(String groupId, GroupMembership other, Turn<GroupEntry> turn) {
         return upgrade.convert(classic(groupId, other), turn);
     }
 
-    private static ClassicGroup classic(String groupId, Membership membership) {
+    private static ClassicGroup classic(String groupId, GroupMembership membership) {
         if (membership instanceof ClassicGroup group) {
             return group;
         }
@@ -73,7 +73,7 @@ public final class OnlineMigration implements Conversions {
     }
 
     @Override
-    public void rejoin(ClassicRequest.Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
+    public void rejoin(ClassicRequest.Join join, Reply<JoinResult> reply, Turn<GroupEntry> turn) {
         classic.join(join, reply, turn);
     }
 }

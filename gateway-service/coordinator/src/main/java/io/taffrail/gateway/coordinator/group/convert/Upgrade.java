@@ -25,8 +25,8 @@ import io.taffrail.gateway.coordinator.group.consumer.MemberSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -59,20 +59,20 @@ final class Upgrade {
             ClassicMember member, EmbeddedSubscription subscription, EmbeddedAssignment assigned) {}
 
     /** Rejects an upgrade as Kafka does: as if there were no KIP-848 group with that id. */
-    @Nullable Rejected objection(ClassicGroup group, Heartbeat joining) {
+    @Nullable Rejection validate(ClassicGroup group, Heartbeat joining) {
         int size = group.members().size();
         int sizeMax = settings.get().consumerMaxSize();
         if (!settings.get().migrationPolicy().allowsUpgrade()) {
-            return refusal(group, "online upgrade is disabled");
+            return rejection(group, "online upgrade is disabled");
         }
         if (!group.protocolType().equals(CONSUMER)) {
-            return refusal(group, "the group does not use the consumer embedded protocol");
+            return rejection(group, "the group does not use the consumer embedded protocol");
         }
         if (size > sizeMax) {
-            return refusal(group, "the group size exceeds the consumer group maximum size");
+            return rejection(group, "the group size exceeds the consumer group maximum size");
         }
         if (size == sizeMax && group.find(joining.memberId()) == null) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "The consumer group has reached its maximum capacity of "
                             + sizeMax
@@ -82,7 +82,7 @@ final class Upgrade {
             for (Read each : read(group)) {
                 if (each.assigned().hasUserData()
                         && !COOPERATIVE_STICKY.equals(group.protocolName())) {
-                    return refusal(
+                    return rejection(
                             group,
                             "an unsupported custom assignor is in use. Please refer to the"
                                     + " documentation or switch to a default assignor before"
@@ -92,12 +92,12 @@ final class Upgrade {
             return null;
         } catch (MalformedEmbedded e) {
             LOG.info("group {} cannot be upgraded: {}", group.id(), e.getMessage());
-            return refusal(group, "the embedded consumer protocol is malformed");
+            return rejection(group, "the embedded consumer protocol is malformed");
         }
     }
 
-    private static Rejected refusal(ClassicGroup group, String why) {
-        return new Rejected(
+    private static Rejection rejection(ClassicGroup group, String why) {
+        return new Rejection(
                 ErrorCode.GROUP_ID_NOT_FOUND,
                 "Cannot upgrade classic group %s to consumer group because %s."
                         .formatted(group.id(), why));
@@ -143,7 +143,7 @@ final class Upgrade {
         for (Read each : members) {
             turn.write(new MemberSubscribed(groupId, each.member().id(), subscription(each)));
         }
-        long topicsHash = made(groupId).topicsHashOf(turn.image());
+        long topicsHash = converted(groupId).topicsHashOf(turn.image());
         turn.write(new GroupEpoch(groupId, new GroupEpoch.Value(generation, topicsHash)));
         for (Read each : members) {
             turn.write(new MemberTarget(groupId, each.member().id(), assigned(each, turn)));
@@ -173,13 +173,13 @@ final class Upgrade {
                 groupId,
                 members.size(),
                 generation);
-        return classic.isAtRest();
+        return classic.isStable();
     }
 
     /**
      * @param pending the partitions that a cooperative member owned when it joined, and was not
-     * assigned again. The classic leader would wait for their revocation, and so must the
-     * coordinator
+     *     assigned again. The classic leader would wait for their revocation, and so must the
+     *     coordinator
      */
     private static CurrentAssignment current(
             int generation, PartitionSet assigned, PartitionSet pending) {
@@ -199,7 +199,7 @@ final class Upgrade {
         turn.schedule(new SessionTimer(groupId, member.id()), member.sessionTimeoutMs());
     }
 
-    private ConsumerGroup made(String groupId) {
+    private ConsumerGroup converted(String groupId) {
         Group group = groups.find(groupId);
         if (group != null && group.membership() instanceof ConsumerGroup made) {
             return made;

@@ -57,6 +57,7 @@ public record EmbeddedAssignment(Map<String, List<Integer>> partitions, boolean 
 
     /**
      * Deleted topics are omitted.
+     *
      * @param version the version of the member's subscription, which it therefore supports
      */
     public static byte[] write(PartitionSet partitions, short version, MetadataImage image) {

@@ -39,7 +39,7 @@ final class GroupGrowth {
                     when heartbeat.memberEpoch() == Heartbeat.JOIN
                             || heartbeat.topicNames() != null && heartbeat.memberEpoch() > 0 ->
                     new Growth(hasHadMembers, 0);
-            case ShareRequest.Beat beat when beat.topicNames() != null ->
+            case ShareRequest.Heartbeat beat when beat.topicNames() != null ->
                     new Growth(hasHadMembers, 0);
             case ShareRequest.Register _ -> new Growth(hasHadMembers, 0);
             case Join join -> new Growth(hasHadMembers, MEMBER_BYTES + bytesOf(join.protocols()));
@@ -60,7 +60,7 @@ final class GroupGrowth {
         if (group == null || !(group.membership() instanceof ClassicGroup classic)) {
             return 0;
         }
-        long bytes = (long) MEMBER_BYTES * (classic.memberCount() + classic.promisedCount());
+        long bytes = (long) MEMBER_BYTES * (classic.memberCount() + classic.pendingMemberCount());
         for (ClassicMember member : classic.members()) {
             bytes += bytesOf(member.protocols());
         }

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.group.machine;
 
 import io.taffrail.gateway.coordinator.Call;
+import io.taffrail.gateway.coordinator.CoordinatorStateMachine;
 import io.taffrail.gateway.coordinator.Growth;
-import io.taffrail.gateway.coordinator.ShardMachine;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
@@ -42,12 +42,12 @@ import org.jspecify.annotations.Nullable;
  * The state machine for the groups of one coordinator partition. It dispatches each request, timer
  * and log entry to its protocol.
  */
-public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEntry> {
+public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<?>, GroupEntry> {
 
     private final Groups groups = new Groups();
     private final Map<String, Long> unwrittenByGroup = new HashMap<>();
     private long unwrittenBytes;
-    private final GroupDirectory directory;
+    private final DirectoryRequestRules directory;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
     private final ShareProtocol share;
@@ -71,7 +71,7 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
                         groups, settings, new OnlineMigration(groups, classic, settings));
         offsets = new GroupOffsets(groups, settings);
         expiry = new OffsetExpiry(groups, settings);
-        directory = new GroupDirectory(groups, offsets);
+        directory = new DirectoryRequestRules(groups, offsets);
     }
 
     @Override
@@ -80,11 +80,11 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
         switch (call.request()) {
             case ShareRequest<?> request -> share.handle(call, request, turn);
             case ClassicRequest.Join join when shared != null ->
-                    turn.refuse(
+                    turn.reject(
                             call.replyTo(join),
                             shared.mismatch(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             case ConsumerRequest<?> request when shared != null ->
-                    turn.refuse(
+                    turn.reject(
                             call.replyTo(request), shared.mismatch(ErrorCode.GROUP_ID_NOT_FOUND));
             case ClassicRequest<?> request -> {
                 if (consumer.serves(request.groupId())) {

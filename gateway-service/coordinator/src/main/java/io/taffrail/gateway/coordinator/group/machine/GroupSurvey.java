@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.group.machine;
 
 import io.taffrail.gateway.coordinator.group.Group;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.share.ShareGroup;
-import io.taffrail.gateway.link.OwnGroups.OwnGroup;
+import io.taffrail.gateway.link.LocalGroups.LocalGroup;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.wire.GroupRebalances;
@@ -22,7 +22,7 @@ final class GroupSurvey {
 
     private GroupSurvey() {}
 
-    static List<OwnGroup> of(Groups groups, MetadataImage image) {
+    static List<LocalGroup> of(Groups groups, MetadataImage image) {
         return groups.all().stream()
                 .filter(group -> !(group.membership() instanceof ShareGroup))
                 .map(group -> of(group, image))
@@ -32,7 +32,7 @@ final class GroupSurvey {
     static List<GroupRebalances> rebalances(Groups groups, long nowMs) {
         List<GroupRebalances> rebalances = new ArrayList<>();
         for (Group group : groups.all()) {
-            Membership membership = group.membership();
+            GroupMembership membership = group.membership();
             GroupRebalances ofGroup =
                     membership == null ? null : membership.recentRebalances().of(group.id(), nowMs);
             if (ofGroup != null) {
@@ -42,7 +42,7 @@ final class GroupSurvey {
         return rebalances;
     }
 
-    private static OwnGroup of(Group group, MetadataImage image) {
+    private static LocalGroup of(Group group, MetadataImage image) {
         Map<TopicPartition, Long> committed = new HashMap<>();
         group.offsets()
                 .all()
@@ -50,10 +50,10 @@ final class GroupSurvey {
                         partitions.forEach((partition, offset) ->
                                 committed.put(
                                         new TopicPartition(topic, partition), offset.offset())));
-        Membership membership = group.membership();
+        GroupMembership membership = group.membership();
         return membership == null
-                ? new OwnGroup(group.id(), 0, 0, committed, Set.of())
-                : new OwnGroup(
+                ? new LocalGroup(group.id(), 0, 0, committed, Set.of())
+                : new LocalGroup(
                         group.id(),
                         membership.memberCount(),
                         membership.rebalances(),

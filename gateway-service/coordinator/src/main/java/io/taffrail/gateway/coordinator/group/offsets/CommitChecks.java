@@ -2,13 +2,13 @@ package io.taffrail.gateway.coordinator.group.offsets;
 
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.Group;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -29,21 +29,21 @@ final class CommitChecks {
     }
 
     /** Returns a rejection for the whole commit, or null. */
-    @Nullable Rejected judge(Commit commit, boolean isTransactional) {
+    @Nullable Rejection validate(Commit commit, boolean isTransactional) {
         Group group = groups.find(commit.groupId());
-        Membership membership = group == null ? null : group.membership();
+        GroupMembership membership = group == null ? null : group.membership();
         if (membership != null) {
-            return membership.judgeCommit(
+            return membership.validateCommit(
                     commit.memberId(), commit.instanceId(), commit.generation(), isTransactional);
         }
         if (commit.generation() <= NO_GENERATION) {
             return null;
         }
         return group == null
-                ? new Rejected(
+                ? new Rejection(
                         commit.whenUnknown(),
                         "group " + commit.groupId() + " does not exist: join it")
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.UNKNOWN_MEMBER_ID,
                         "group "
                                 + commit.groupId()
@@ -55,7 +55,7 @@ final class CommitChecks {
     /** Whether the member has owned the partition since the epoch that it sent (KIP-1251). */
     boolean isHeld(Commit commit, Offset offset) {
         Group group = groups.find(commit.groupId());
-        Membership membership = group == null ? null : group.membership();
+        GroupMembership membership = group == null ? null : group.membership();
         UUID topicId = offset.topicId();
         return membership != null
                 && topicId != null
@@ -70,16 +70,16 @@ final class CommitChecks {
      * TxnOffsetCommit has no topic ids, so the offset may belong to an earlier topic with that
      * name.
      */
-    @Nullable Rejected judgeTopics(Commit commit, MetadataImage image) {
+    @Nullable Rejection validateTopics(Commit commit, MetadataImage image) {
         Group group = groups.find(commit.groupId());
-        Membership membership = group == null ? null : group.membership();
+        GroupMembership membership = group == null ? null : group.membership();
         for (Offset offset : commit.offsets()) {
             UUID topicId = offset.topicId();
             if (membership != null
                     && topicId != null
                     && membership.mayMeanDeletedTopic(
                             commit.memberId(), topicId, offset.partition().partition(), image)) {
-                return new Rejected(
+                return new Rejection(
                         ErrorCode.ILLEGAL_GENERATION,
                         offset.partition()
                                 + " is not assigned to member "
@@ -90,21 +90,21 @@ final class CommitChecks {
         return null;
     }
 
-    @Nullable Rejected judgeMetadata(Offset offset) {
-        int bound = settings.get().offsetMetadataBytesMax();
+    @Nullable Rejection validateMetadata(Offset offset) {
+        int limit = settings.get().offsetMetadataBytesMax();
         String metadata = offset.metadata();
         boolean fits =
                 metadata == null
-                        || metadata.length() <= bound / 3
-                        || metadata.getBytes(StandardCharsets.UTF_8).length <= bound;
+                        || metadata.length() <= limit / 3
+                        || metadata.getBytes(StandardCharsets.UTF_8).length <= limit;
         return fits
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.OFFSET_METADATA_TOO_LARGE,
                         "the metadata of "
                                 + offset.partition()
                                 + " exceeds offset.metadata.max.bytes "
-                                + bound
+                                + limit
                                 + ": shorten it");
     }
 

@@ -6,9 +6,9 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Announce;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
@@ -18,10 +18,10 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,7 @@ public final class GroupOffsets {
 
     public void replay(OffsetCommitted entry) {
         groups.getOrCreate(entry.groupId()).offsets().put(entry.partition(), entry.value());
-        groups.dropIfNothing(entry.groupId());
+        groups.removeIfUnused(entry.groupId());
     }
 
     public void replay(OffsetOpened entry) {
@@ -68,50 +68,50 @@ public final class GroupOffsets {
     }
 
     private void commit(Commit commit, Reply<Results> reply, Turn<GroupEntry> turn) {
-        Rejected refusal = checks.judge(commit, false);
+        Rejection rejection = checks.validate(commit, false);
         boolean isAnyGood =
-                refusal == null
+                rejection == null
                         || commit.offsets().stream().anyMatch(o -> checks.isHeld(commit, o));
-        if (refusal != null && !isAnyGood) {
-            turn.refuse(reply, refusal);
+        if (rejection != null && !isAnyGood) {
+            turn.reject(reply, rejection);
             return;
         }
         long nowMs = turn.nowMs();
-        List<@Nullable Rejected> results = new ArrayList<>(commit.offsets().size());
+        List<@Nullable Rejection> results = new ArrayList<>(commit.offsets().size());
         for (Offset offset : commit.offsets()) {
-            Rejected objection =
-                    refusal != null && !checks.isHeld(commit, offset)
-                            ? refusal
-                            : checks.judgeMetadata(offset);
-            results.add(objection);
-            if (objection == null) {
+            Rejection error =
+                    rejection != null && !checks.isHeld(commit, offset)
+                            ? rejection
+                            : checks.validateMetadata(offset);
+            results.add(error);
+            if (error == null) {
                 turn.write(
                         new OffsetCommitted(
                                 commit.groupId(),
                                 offset.partition(),
                                 checks.committed(commit, offset, nowMs)));
-                transactional.overtake(commit.groupId(), offset.partition(), turn);
+                transactional.supersede(commit.groupId(), offset.partition(), turn);
             }
         }
         Group group = groups.find(commit.groupId());
-        Membership membership = group == null ? null : group.membership();
+        GroupMembership membership = group == null ? null : group.membership();
         if (membership != null) {
             membership.onCommit(commit.memberId(), turn);
         }
-        turn.grant(reply, new Results(results));
+        turn.succeed(reply, new Results(results));
     }
 
     private void fetch(Fetch fetch, Reply<List<Found>> reply, Turn<GroupEntry> turn) {
         Group group = groups.find(fetch.groupId());
-        Membership membership = group == null ? null : group.membership();
-        Rejected refusal =
+        GroupMembership membership = group == null ? null : group.membership();
+        Rejection rejection =
                 membership == null
                         ? null
-                        : membership.judgeFetch(fetch.memberId(), fetch.memberEpoch());
-        if (refusal != null) {
-            turn.refuse(reply, refusal);
+                        : membership.validateFetch(fetch.memberId(), fetch.memberEpoch());
+        if (rejection != null) {
+            turn.reject(reply, rejection);
         } else {
-            turn.answerIfCurrent(reply, Answer.of(found(fetch, group)));
+            turn.respondIfCurrent(reply, CallResult.of(found(fetch, group)));
         }
     }
 
@@ -134,19 +134,19 @@ public final class GroupOffsets {
     private void delete(Delete delete, Reply<Results> reply, Turn<GroupEntry> turn) {
         Group group = groups.find(delete.groupId());
         if (group == null) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.GROUP_ID_NOT_FOUND,
                     "group " + delete.groupId() + " does not exist");
             return;
         }
-        Membership membership = group.membership();
+        GroupMembership membership = group.membership();
         boolean isOpaque =
                 membership != null
                         && membership.hasMembers()
                         && !membership.protocolType().equals("consumer");
         if (isOpaque) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.NON_EMPTY_GROUP,
                     "group "
@@ -154,22 +154,22 @@ public final class GroupOffsets {
                             + " has active members whose subscriptions are unknown");
             return;
         }
-        List<@Nullable Rejected> results = new ArrayList<>();
+        List<@Nullable Rejection> results = new ArrayList<>();
         for (TopicPartition partition : delete.partitions()) {
             boolean isRead = membership != null && membership.isSubscribedTo(partition.topic());
             results.add(isRead ? subscribed(delete.groupId(), partition.topic()) : null);
             if (!isRead) {
-                transactional.overtake(delete.groupId(), partition, turn);
+                transactional.supersede(delete.groupId(), partition, turn);
             }
             if (!isRead && group.offsets().get(partition.topic(), partition.partition()) != null) {
                 turn.write(new OffsetCommitted(delete.groupId(), partition, null));
             }
         }
-        turn.grant(reply, new Results(results));
+        turn.succeed(reply, new Results(results));
     }
 
-    private static Rejected subscribed(String groupId, String topic) {
-        return new Rejected(
+    private static Rejection subscribed(String groupId, String topic) {
+        return new Rejection(
                 ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
                 "members of group "
                         + groupId

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group's offset in one partition.
+ *
  * @param value null if it is deleted
  */
 public record OffsetCommitted(

@@ -4,9 +4,9 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -46,46 +46,48 @@ public final class OffsetExpiry {
     }
 
     private void expire(Group group, Turn<GroupEntry> turn) {
-        Membership membership = group.membership();
-        if (membership != null && readsWhatNobodyKnows(membership)) {
+        GroupMembership membership = group.membership();
+        if (membership != null && hasUnknownSubscription(membership)) {
             return;
         }
-        for (TopicPartition partition : old(group, membership, turn.nowMs())) {
+        for (TopicPartition partition : expiredPartitions(group, membership, turn.nowMs())) {
             turn.write(new OffsetCommitted(group.id(), partition, null));
         }
         if (membership != null
                 && !membership.hasMembers()
                 && group.offsets().isEmpty()
-                && isOld(membership.emptySinceMs(), turn.nowMs())) {
+                && isExpired(membership.emptySinceMs(), turn.nowMs())) {
             membership.erase(turn);
         }
     }
 
-    private static boolean readsWhatNobodyKnows(Membership membership) {
+    private static boolean hasUnknownSubscription(GroupMembership membership) {
         return membership.hasMembers() && !membership.protocolType().equals("consumer");
     }
 
-    private List<TopicPartition> old(Group group, @Nullable Membership membership, long nowMs) {
+    private List<TopicPartition> expiredPartitions(
+            Group group, @Nullable GroupMembership membership, long nowMs) {
         long emptySinceMs =
                 membership == null || membership.hasMembers() ? NEVER : membership.emptySinceMs();
         return GroupOffsets.partitions(
                         group, topic -> membership == null || !membership.isSubscribedTo(topic))
                 .stream()
                 .filter(p ->
-                        isOld(group.offsets().get(p.topic(), p.partition()), emptySinceMs, nowMs))
+                        isExpired(
+                                group.offsets().get(p.topic(), p.partition()), emptySinceMs, nowMs))
                 .toList();
     }
 
-    private boolean isOld(@Nullable CommittedOffset offset, long emptySinceMs, long nowMs) {
+    private boolean isExpired(@Nullable CommittedOffset offset, long emptySinceMs, long nowMs) {
         if (offset == null) {
             return false;
         }
         return offset.expireTimestampMs() >= 0
                 ? nowMs >= offset.expireTimestampMs()
-                : isOld(Math.max(offset.commitTimestampMs(), emptySinceMs), nowMs);
+                : isExpired(Math.max(offset.commitTimestampMs(), emptySinceMs), nowMs);
     }
 
-    private boolean isOld(long sinceMs, long nowMs) {
+    private boolean isExpired(long sinceMs, long nowMs) {
         return nowMs - sinceMs >= settings.get().offsetsRetentionMs();
     }
 

@@ -3,8 +3,8 @@ package io.taffrail.gateway.coordinator.group.offsets;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +14,7 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
 
     /**
      * Commits offsets. The results are in the order of the offsets, with null for success.
+     *
      * @param memberId empty for a client that is not a member
      * @param generation the generation or member epoch; negative for a client that is not a member
      * @param retentionMs the retention that the client requests (versions up to 4), or -1
@@ -54,6 +55,7 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
 
     /**
      * A producer's transaction has ended, for all groups of the coordinator partition.
+     *
      * @param isEpochBumped whether the epoch is higher than that of all commits in the transaction
      */
     record EndTransaction(
@@ -70,7 +72,7 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
     }
 
     /** One result for each requested partition, in request order: null for success. */
-    record Results(List<@Nullable Rejected> refusals) {}
+    record Results(List<@Nullable Rejection> rejections) {}
 
     /** One position to commit. {@code metadata} is null if the client sent none. */
     record Offset(
@@ -82,6 +84,7 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
 
     /**
      * Fetches committed offsets.
+     *
      * @param memberId null if the client sent none
      * @param memberEpoch negative if the client sent none
      * @param partitions null for all
@@ -95,6 +98,7 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
 
     /**
      * The committed offset of a partition, or null if there is none.
+     *
      * @param isOpen whether an open transaction may change it (KIP-447)
      */
     record Found(TopicPartition partition, @Nullable CommittedOffset offset, boolean isOpen) {}

@@ -4,6 +4,7 @@ import io.taffrail.gateway.coordinator.group.CommittedOffset;
 
 /**
  * An offset of an open transaction.
+ *
  * @param producerEpoch the epoch in which the producer committed it
  * @param startMs identifies the transaction within that epoch; negative if unknown
  */

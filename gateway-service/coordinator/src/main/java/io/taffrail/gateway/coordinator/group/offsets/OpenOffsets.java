@@ -13,59 +13,57 @@ import java.util.Map;
  */
 final class OpenOffsets {
 
-    private final Map<Long, Map<Place, OpenOffset>> byProducer = new HashMap<>();
-    private final Map<Place, List<Long>> producers = new HashMap<>();
+    private final Map<Long, Map<Key, OpenOffset>> byProducer = new HashMap<>();
+    private final Map<Key, List<Long>> producers = new HashMap<>();
 
     /** The group and partition of an offset. */
-    record Place(String groupId, TopicPartition partition) {}
+    record Key(String groupId, TopicPartition partition) {}
 
     void put(OffsetOpened entry) {
-        var place = new Place(entry.groupId(), entry.partition());
-        remove(entry.producerId(), place);
+        var key = new Key(entry.groupId(), entry.partition());
+        remove(entry.producerId(), key);
         OpenOffset value = entry.value();
         if (value != null) {
             byProducer
                     .computeIfAbsent(entry.producerId(), _ -> new LinkedHashMap<>())
-                    .put(place, value);
-            producers.computeIfAbsent(place, _ -> new ArrayList<>()).add(entry.producerId());
+                    .put(key, value);
+            producers.computeIfAbsent(key, _ -> new ArrayList<>()).add(entry.producerId());
         }
     }
 
-    private void remove(long producerId, Place place) {
-        Map<Place, OpenOffset> its = byProducer.get(producerId);
-        if (its == null || its.remove(place) == null) {
+    private void remove(long producerId, Key key) {
+        Map<Key, OpenOffset> its = byProducer.get(producerId);
+        if (its == null || its.remove(key) == null) {
             return;
         }
         if (its.isEmpty()) {
             byProducer.remove(producerId);
         }
-        List<Long> waiting = producers.get(place);
+        List<Long> waiting = producers.get(key);
         if (waiting != null) {
             waiting.remove(producerId);
             if (waiting.isEmpty()) {
-                producers.remove(place);
+                producers.remove(key);
             }
         }
     }
 
-    boolean isOpen(Place place) {
-        return producers.containsKey(place);
+    boolean isOpen(Key key) {
+        return producers.containsKey(key);
     }
 
     /** The producers with an open offset for that key, in arrival order. */
-    List<Long> producersOf(Place place) {
-        return List.copyOf(producers.getOrDefault(place, List.of()));
+    List<Long> producersOf(Key key) {
+        return List.copyOf(producers.getOrDefault(key, List.of()));
     }
 
     /** The producer's open offsets, in arrival order. */
-    Map<Place, OpenOffset> of(long producerId) {
+    Map<Key, OpenOffset> of(long producerId) {
         return new LinkedHashMap<>(byProducer.getOrDefault(producerId, Map.of()));
     }
 
     /** The group's keys that have an open offset. */
-    List<Place> placesOf(String groupId) {
-        return producers.keySet().stream()
-                .filter(place -> place.groupId().equals(groupId))
-                .toList();
+    List<Key> keysOf(String groupId) {
+        return producers.keySet().stream().filter(key -> key.groupId().equals(groupId)).toList();
     }
 }

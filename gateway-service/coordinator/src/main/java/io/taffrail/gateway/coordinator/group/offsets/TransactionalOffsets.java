@@ -10,10 +10,10 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTrans
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.coordinator.group.offsets.OpenOffsets.Place;
+import io.taffrail.gateway.coordinator.group.offsets.OpenOffsets.Key;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,36 +50,36 @@ final class TransactionalOffsets {
         announced.values().removeIf(each -> now - each.sinceMs() > ANNOUNCED_MS);
         var token = new Announced();
         announced.put(token, new Announcement(request.producerId(), now));
-        turn.grant(reply, token);
+        turn.succeed(reply, token);
     }
 
     void commit(CommitInTransaction request, Reply<Results> reply, Turn<GroupEntry> turn) {
         if (announced.remove(request.announcement()) == null) {
-            turn.refuse(
+            turn.reject(
                     reply,
                     ErrorCode.CONCURRENT_TRANSACTIONS,
                     "a transaction of producer %d completed in the meantime: retry with its coordinator"
                             .formatted(request.producerId()));
             return;
         }
-        Rejected refusal = checks.judge(request.commit(), true);
+        Rejection rejection = checks.validate(request.commit(), true);
         // As in Kafka, one partition that has moved fails the whole request.
-        if (refusal != null
+        if (rejection != null
                 && !request.commit().offsets().stream()
                         .allMatch(offset -> checks.isHeld(request.commit(), offset))) {
-            turn.refuse(reply, refusal);
+            turn.reject(reply, rejection);
             return;
         }
-        Rejected recreated = checks.judgeTopics(request.commit(), turn.image());
+        Rejection recreated = checks.validateTopics(request.commit(), turn.image());
         if (recreated != null) {
-            turn.refuse(reply, recreated);
+            turn.reject(reply, recreated);
             return;
         }
-        List<@Nullable Rejected> results = new ArrayList<>();
+        List<@Nullable Rejection> results = new ArrayList<>();
         for (Offset offset : request.commit().offsets()) {
-            Rejected objection = checks.judgeMetadata(offset);
-            results.add(objection);
-            if (objection == null) {
+            Rejection error = checks.validateMetadata(offset);
+            results.add(error);
+            if (error == null) {
                 CommittedOffset value = checks.committed(request.commit(), offset, turn.nowMs());
                 turn.write(
                         new OffsetOpened(
@@ -89,21 +89,21 @@ final class TransactionalOffsets {
                                 new OpenOffset(request.producerEpoch(), request.startMs(), value)));
             }
         }
-        turn.grant(reply, new Results(results));
+        turn.succeed(reply, new Results(results));
     }
 
     void end(EndTransaction end, Reply<Results> reply, Turn<GroupEntry> turn) {
         announced.values().removeIf(each -> each.producerId() == end.producerId());
         open.of(end.producerId())
-                .forEach((place, offset) -> {
+                .forEach((key, offset) -> {
                     if (isEnded(offset, end)) {
                         if (end.isCommitted()) {
-                            commit(place, end.producerId(), offset, turn);
+                            commit(key, end.producerId(), offset, turn);
                         }
-                        turn.write(close(place, end.producerId()));
+                        turn.write(close(key, end.producerId()));
                     }
                 });
-        turn.grant(reply, new Results(List.of()));
+        turn.succeed(reply, new Results(List.of()));
     }
 
     /** A late marker of one transaction must not end the next. */
@@ -122,36 +122,36 @@ final class TransactionalOffsets {
                 && offset.startMs() != end.startMs();
     }
 
-    private void commit(Place place, long producerId, OpenOffset offset, Turn<GroupEntry> turn) {
-        TopicImage topic = turn.image().topic(place.partition().topic());
+    private void commit(Key key, long producerId, OpenOffset offset, Turn<GroupEntry> turn) {
+        TopicImage topic = turn.image().topic(key.partition().topic());
         UUID readFrom = offset.offset().topicId();
         if (topic != null && (readFrom == null || readFrom.equals(topic.id()))) {
-            turn.write(new OffsetCommitted(place.groupId(), place.partition(), offset.offset()));
-            List<Long> inOrder = open.producersOf(place);
+            turn.write(new OffsetCommitted(key.groupId(), key.partition(), offset.offset()));
+            List<Long> inOrder = open.producersOf(key);
             inOrder.subList(0, inOrder.indexOf(producerId))
-                    .forEach(earlier -> turn.write(close(place, earlier)));
+                    .forEach(earlier -> turn.write(close(key, earlier)));
         }
     }
 
     /** A non-transactional commit supersedes earlier transactional commits that are still open. */
-    void overtake(String groupId, TopicPartition partition, Turn<GroupEntry> turn) {
-        var place = new Place(groupId, partition);
-        open.producersOf(place).forEach(producer -> turn.write(close(place, producer)));
+    void supersede(String groupId, TopicPartition partition, Turn<GroupEntry> turn) {
+        var key = new Key(groupId, partition);
+        open.producersOf(key).forEach(producer -> turn.write(close(key, producer)));
     }
 
-    private static OffsetOpened close(Place place, long producerId) {
-        return new OffsetOpened(place.groupId(), producerId, place.partition(), null);
+    private static OffsetOpened close(Key key, long producerId) {
+        return new OffsetOpened(key.groupId(), producerId, key.partition(), null);
     }
 
     /** Deletes the group's offsets in open transactions. */
     void erase(String groupId, Turn<GroupEntry> turn) {
-        for (Place place : open.placesOf(groupId)) {
-            open.producersOf(place).forEach(producer -> turn.write(close(place, producer)));
+        for (Key key : open.keysOf(groupId)) {
+            open.producersOf(key).forEach(producer -> turn.write(close(key, producer)));
         }
     }
 
     boolean isOpen(String groupId, TopicPartition partition) {
-        return open.isOpen(new Place(groupId, partition));
+        return open.isOpen(new Key(groupId, partition));
     }
 
     void replay(OffsetOpened entry) {

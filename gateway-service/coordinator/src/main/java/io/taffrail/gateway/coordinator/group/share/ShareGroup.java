@@ -2,14 +2,14 @@ package io.taffrail.gateway.coordinator.group.share;
 
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupType;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.RecentRebalances;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Member;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The members and topics of one share group. */
-public final class ShareGroup implements Membership {
+public final class ShareGroup implements GroupMembership {
 
     final String id;
     final Map<String, Member> members = new TreeMap<>();
@@ -30,8 +30,8 @@ public final class ShareGroup implements Membership {
     }
 
     /** The error for a request that expects another type of group. */
-    public Rejected mismatch(ErrorCode reason) {
-        return new Rejected(
+    public Rejection mismatch(ErrorCode reason) {
+        return new Rejection(
                 reason,
                 "group " + id + " is a share group: use a share consumer or another group id");
     }
@@ -87,13 +87,13 @@ public final class ShareGroup implements Membership {
     }
 
     @Override
-    public Rejected judgeCommit(
+    public Rejection validateCommit(
             String memberId, @Nullable String instanceId, int generation, boolean isTransactional) {
         return mismatch(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Override
-    public @Nullable Rejected judgeFetch(@Nullable String memberId, int memberEpoch) {
+    public @Nullable Rejection validateFetch(@Nullable String memberId, int memberEpoch) {
         return null;
     }
 

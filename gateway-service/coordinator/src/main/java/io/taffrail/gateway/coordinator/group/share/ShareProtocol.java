@@ -8,11 +8,11 @@ import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Member;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Assigned;
-import io.taffrail.gateway.coordinator.group.share.ShareRequest.Beat;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Description;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.coordinator.group.share.ShareRequest.Heartbeat;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import java.util.LinkedHashMap;
@@ -51,24 +51,25 @@ public final class ShareProtocol {
 
     public void handle(Call<?> call, ShareRequest<?> request, Turn<GroupEntry> turn) {
         switch (request) {
-            case Beat beat -> turn.answer(call.replyTo(beat), heartbeat(beat, turn));
-            case ShareRequest.Describe asked ->
-                    turn.answerIfCurrent(
-                            call.replyTo(asked),
-                            existing(asked.groupId(), turn).map(ShareGroup::describe));
-            case ShareRequest.Register asked ->
-                    turn.answerIfCurrent(call.replyTo(asked), register(asked, turn));
-            case ShareRequest.Forget asked ->
-                    turn.answerIfCurrent(
-                            call.replyTo(asked),
-                            existing(asked.groupId(), turn)
+            case Heartbeat beat -> turn.respond(call.replyTo(beat), heartbeat(beat, turn));
+            case ShareRequest.Describe requested ->
+                    turn.respondIfCurrent(
+                            call.replyTo(requested),
+                            existing(requested.groupId(), turn).map(ShareGroup::describe));
+            case ShareRequest.Register requested ->
+                    turn.respondIfCurrent(call.replyTo(requested), register(requested, turn));
+            case ShareRequest.RemoveTopics requested ->
+                    turn.respondIfCurrent(
+                            call.replyTo(requested),
+                            existing(requested.groupId(), turn)
                                     .flatMap(ShareProtocol::empty)
                                     .map(group -> {
                                         setTopics(
                                                 group,
                                                 group.topics.stream()
                                                         .filter(each ->
-                                                                !asked.topicIds()
+                                                                !requested
+                                                                        .topicIds()
                                                                         .contains(each.id()))
                                                         .toList(),
                                                 turn);
@@ -78,12 +79,12 @@ public final class ShareProtocol {
     }
 
     /** Returns a rejection if a share group with that id cannot exist, or else null. */
-    private @Nullable Rejected objection(String groupId, Turn<GroupEntry> turn) {
+    private @Nullable Rejection validate(String groupId, Turn<GroupEntry> turn) {
         if (groupId.isEmpty()) {
-            return new Rejected(ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id");
+            return new Rejection(ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id");
         }
         return groups.find(groupId) != null && find(groupId) == null
-                ? new Rejected(
+                ? new Rejection(
                         ErrorCode.GROUP_ID_NOT_FOUND,
                         "group "
                                 + groupId
@@ -91,43 +92,44 @@ public final class ShareProtocol {
                 : QueueStateTopic.unsupported(turn.image());
     }
 
-    private Answer<ShareGroup> existing(String groupId, Turn<GroupEntry> turn) {
-        Rejected objection = objection(groupId, turn);
+    private CallResult<ShareGroup> existing(String groupId, Turn<GroupEntry> turn) {
+        Rejection rejection = validate(groupId, turn);
         ShareGroup group = find(groupId);
-        if (objection != null) {
-            return Answer.refused(objection);
+        if (rejection != null) {
+            return CallResult.failure(rejection);
         }
         return group == null
-                ? Answer.refused(
+                ? CallResult.failure(
                         ErrorCode.GROUP_ID_NOT_FOUND, "share group " + groupId + " does not exist")
-                : Answer.of(group);
+                : CallResult.of(group);
     }
 
-    private static Answer<ShareGroup> empty(ShareGroup group) {
+    private static CallResult<ShareGroup> empty(ShareGroup group) {
         return group.hasMembers()
-                ? Answer.refused(
+                ? CallResult.failure(
                         ErrorCode.NON_EMPTY_GROUP,
                         "group " + group.id + " has active members: stop them first")
-                : Answer.of(group);
+                : CallResult.of(group);
     }
 
-    private Answer<Description> register(ShareRequest.Register asked, Turn<GroupEntry> turn) {
-        ShareGroup before = find(asked.groupId());
-        if (before != null && asked.mustBeEmpty() && before.hasMembers()) {
+    private CallResult<Description> register(
+            ShareRequest.Register requested, Turn<GroupEntry> turn) {
+        ShareGroup before = find(requested.groupId());
+        if (before != null && requested.mustBeEmpty() && before.hasMembers()) {
             return empty(before).map(ShareGroup::describe);
         }
-        List<Topic> topics = merged(before, asked.topics(), turn.image());
-        Rejected objection = objection(asked.groupId(), turn);
-        objection =
-                objection != null
-                        ? objection
-                        : turn.objection(new ShareEntry.Topics(asked.groupId(), topics));
-        if (objection != null) {
-            return Answer.refused(objection);
+        List<Topic> topics = merged(before, requested.topics(), turn.image());
+        Rejection rejection = validate(requested.groupId(), turn);
+        rejection =
+                rejection != null
+                        ? rejection
+                        : turn.rejection(new ShareEntry.Topics(requested.groupId(), topics));
+        if (rejection != null) {
+            return CallResult.failure(rejection);
         }
-        ShareGroup group = before != null ? before : advance(asked.groupId(), turn);
+        ShareGroup group = before != null ? before : advance(requested.groupId(), turn);
         setTopics(group, topics, turn);
-        return Answer.of(group.describe());
+        return CallResult.of(group.describe());
     }
 
     private static List<Topic> merged(
@@ -155,20 +157,20 @@ public final class ShareProtocol {
         return Objects.requireNonNull(find(groupId));
     }
 
-    private Answer<Assigned> heartbeat(Beat beat, Turn<GroupEntry> turn) {
+    private CallResult<Assigned> heartbeat(Heartbeat beat, Turn<GroupEntry> turn) {
         ShareGroup group = find(beat.groupId());
         Member before = group == null ? null : group.members.get(beat.memberId());
         ShareLimits allowed = limits.apply(beat.groupId());
-        Rejected objection = objection(beat.groupId(), turn);
-        objection = objection != null ? objection : objection(beat, group, before, allowed);
-        if (objection != null) {
-            return Answer.refused(objection);
+        Rejection rejection = validate(beat.groupId(), turn);
+        rejection = rejection != null ? rejection : validate(beat, group, before, allowed);
+        if (rejection != null) {
+            return CallResult.failure(rejection);
         }
         var session = new SessionEnds(beat.groupId(), beat.memberId());
         if (beat.memberEpoch() == LEAVE) {
             turn.cancel(session);
             expire(session, turn);
-            return Answer.of(new Assigned(LEAVE, 0, null));
+            return CallResult.of(new Assigned(LEAVE, 0, null));
         }
         List<String> names =
                 beat.topicNames() != null
@@ -184,20 +186,20 @@ public final class ShareProtocol {
         List<Topic> assigned = assigned(member, turn.image());
         List<Topic> topics = merged(group, assigned, turn.image());
         if (!member.equals(before) || group == null || !topics.equals(group.topics)) {
-            Rejected tooLarge = turn.objection(joined);
+            Rejection tooLarge = turn.rejection(joined);
             tooLarge =
                     tooLarge != null
                             ? tooLarge
-                            : turn.objection(new ShareEntry.Topics(beat.groupId(), topics));
+                            : turn.rejection(new ShareEntry.Topics(beat.groupId(), topics));
             if (tooLarge != null) {
-                return Answer.refused(tooLarge);
+                return CallResult.failure(tooLarge);
             }
             group = advance(beat.groupId(), turn);
             turn.write(joined);
             turn.write(new ShareEntry.Topics(group.id, topics));
         }
         turn.schedule(session, allowed.sessionTimeoutMs());
-        return Answer.of(
+        return CallResult.of(
                 new Assigned(
                         group.epoch,
                         allowed.heartbeatIntervalMs(),
@@ -214,33 +216,36 @@ public final class ShareProtocol {
                 .toList();
     }
 
-    private static @Nullable Rejected objection(
-            Beat beat, @Nullable ShareGroup group, @Nullable Member member, ShareLimits allowed) {
+    private static @Nullable Rejection validate(
+            Heartbeat beat,
+            @Nullable ShareGroup group,
+            @Nullable Member member,
+            ShareLimits allowed) {
         boolean isJoin = beat.memberEpoch() == JOIN;
         if (beat.memberId().isEmpty()
                 || beat.memberEpoch() < LEAVE
                 || (isJoin && (beat.topicNames() == null || beat.topicNames().isEmpty()))) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.INVALID_REQUEST,
                     "the heartbeat is invalid: send a member id, an epoch of at least -1, and topics when joining");
         }
         if (isJoin) {
             return group == null || member != null || group.memberCount() < allowed.maxSize()
                     ? null
-                    : new Rejected(
+                    : new Rejection(
                             ErrorCode.GROUP_MAX_SIZE_REACHED,
                             "group %s has %d members, the limit of group.share.max.size: increase it"
                                     .formatted(group.id, group.memberCount()));
         }
         if (group == null || member == null) {
-            return new Rejected(
+            return new Rejection(
                     ErrorCode.UNKNOWN_MEMBER_ID,
                     "group %s has no member %s: join again"
                             .formatted(beat.groupId(), beat.memberId()));
         }
         return beat.memberEpoch() <= group.epoch
                 ? null
-                : new Rejected(
+                : new Rejection(
                         ErrorCode.FENCED_MEMBER_EPOCH,
                         "member epoch %d is above the group epoch %d: join again"
                                 .formatted(beat.memberEpoch(), group.epoch));
@@ -281,7 +286,7 @@ public final class ShareProtocol {
             case ShareEntry.Topics _ when known != null -> known.topics = List.of();
             case ShareEntry.Epoch _ when known != null -> {
                 groups.getOrCreate(known.id).membership(null);
-                groups.dropIfNothing(known.id);
+                groups.removeIfUnused(known.id);
             }
             default -> {}
         }

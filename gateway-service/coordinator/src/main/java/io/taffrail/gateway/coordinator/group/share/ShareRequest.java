@@ -15,7 +15,7 @@ public sealed interface ShareRequest<R> extends GroupRequest<R> {
     /**
      * @param topicNames null if unchanged
      */
-    record Beat(
+    record Heartbeat(
             String groupId,
             String memberId,
             int memberEpoch,
@@ -42,5 +42,5 @@ public sealed interface ShareRequest<R> extends GroupRequest<R> {
      * Removes topics from a group without members. With no topics, it only checks that the group is
      * empty.
      */
-    record Forget(String groupId, Set<UUID> topicIds) implements ShareRequest<Description> {}
+    record RemoveTopics(String groupId, Set<UUID> topicIds) implements ShareRequest<Description> {}
 }

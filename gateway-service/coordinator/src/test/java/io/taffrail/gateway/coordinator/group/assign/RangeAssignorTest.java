@@ -30,7 +30,7 @@ class RangeAssignorTest {
     }
 
     @Test
-    void topicsWithEquallyManyPartitionsAreCutAlike() {
+    void topicsWithTheSamePartitionCountAreCoPartitioned() {
         AssignmentInput roster =
                 new Rosters().topic(A, 5).topic(B, 5).members(2, Set.of(A, B), Map.of()).roster();
 
@@ -42,8 +42,8 @@ class RangeAssignorTest {
     }
 
     @Test
-    void onlyReadersOfATopicShareIt() {
-        // As a stock Kafka 4.3.1 cuts it.
+    void aTopicIsAssignedOnlyToItsSubscribers() {
+        // The same assignment as in a stock Kafka 4.3.1.
         AssignmentInput roster =
                 new Rosters()
                         .topic(A, 6)
@@ -60,10 +60,10 @@ class RangeAssignorTest {
     }
 
     @Test
-    void aStaticMemberKeepsItsPlaceUnderAnotherId() {
-        var first = new Subscriber("z", "one", Set.of(A), PartitionSet.EMPTY);
-        var again = new Subscriber("a", "two", Set.of(A), PartitionSet.EMPTY);
-        var dynamic = new Subscriber("b", null, Set.of(A), PartitionSet.EMPTY);
+    void aStaticMemberKeepsItsAssignmentWithANewMemberId() {
+        var first = new AssignorMember("z", "one", Set.of(A), PartitionSet.EMPTY);
+        var again = new AssignorMember("a", "two", Set.of(A), PartitionSet.EMPTY);
+        var dynamic = new AssignorMember("b", null, Set.of(A), PartitionSet.EMPTY);
 
         assertThat(range.assign(new AssignmentInput(List.of(again, dynamic, first), Map.of(A, 3))))
                 .containsEntry("z", PartitionSet.of(A, 0))
@@ -72,7 +72,7 @@ class RangeAssignorTest {
     }
 
     @Test
-    void membersBeyondThePartitionsGetNothing() {
+    void membersBeyondThePartitionCountGetNothing() {
         AssignmentInput roster = new Rosters().topic(A, 1).members(2, Set.of(A), Map.of()).roster();
 
         assertThat(range.assign(roster)).containsEntry("m1", PartitionSet.EMPTY);

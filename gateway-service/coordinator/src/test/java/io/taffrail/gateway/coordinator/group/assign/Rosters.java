@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Builds rosters, and checks what holds for every assignment. */
+/** Builds assignor inputs, and checks the invariants of every assignment. */
 final class Rosters {
 
     static final UUID A = new UUID(0, 1);
     static final UUID B = new UUID(0, 2);
     static final UUID C = new UUID(0, 3);
 
-    private final List<Subscriber> members = new ArrayList<>();
+    private final List<AssignorMember> members = new ArrayList<>();
     private final Map<UUID, Integer> counts = new HashMap<>();
 
     Rosters topic(UUID id, int partitions) {
@@ -28,7 +28,7 @@ final class Rosters {
     }
 
     Rosters member(String id, Set<UUID> topics, PartitionSet assigned) {
-        members.add(new Subscriber(id, null, topics, assigned));
+        members.add(new AssignorMember(id, null, topics, assigned));
         return this;
     }
 
@@ -44,10 +44,10 @@ final class Rosters {
         return new AssignmentInput(List.copyOf(members), Map.copyOf(counts));
     }
 
-    /** Every partition of a wanted topic exactly once, to one who wants it. */
+    /** Every partition of a subscribed topic is assigned exactly once, to a subscriber. */
     static void check(AssignmentInput roster, Map<String, PartitionSet> assigned) {
         Map<UUID, Set<Integer>> seen = new HashMap<>();
-        for (Subscriber member : roster.members()) {
+        for (AssignorMember member : roster.members()) {
             assigned.getOrDefault(member.memberId(), PartitionSet.EMPTY)
                     .forEach((topicId, p) -> {
                         boolean isGood =
@@ -60,7 +60,7 @@ final class Rosters {
                         }
                     });
         }
-        for (Subscriber member : roster.members()) {
+        for (AssignorMember member : roster.members()) {
             for (UUID topicId : member.topics()) {
                 int given = seen.getOrDefault(topicId, Set.of()).size();
                 if (given != roster.partitionCounts().getOrDefault(topicId, 0)) {

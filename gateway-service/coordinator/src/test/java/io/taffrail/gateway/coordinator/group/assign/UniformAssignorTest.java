@@ -73,7 +73,7 @@ class UniformAssignorTest {
     }
 
     @Test
-    void whatALeavingMemberHadIsAllThatMoves() {
+    void onlyTheLeavingMembersPartitionsMove() {
         Map<String, PartitionSet> before =
                 uniform.assign(new Rosters().topic(A, 9).members(3, Set.of(A), Map.of()).roster());
         AssignmentInput two =
@@ -91,7 +91,7 @@ class UniformAssignorTest {
     }
 
     @Test
-    void partitionsOfATopicThatIsGoneAreNotKept() {
+    void partitionsOfADeletedTopicAreNotKept() {
         AssignmentInput roster =
                 new Rosters()
                         .topic(A, 2)
@@ -102,7 +102,7 @@ class UniformAssignorTest {
     }
 
     @Test
-    void aPartitionThatTwoHadStaysWithOne() {
+    void aPartitionWithTwoOwnersStaysWithOne() {
         AssignmentInput roster =
                 new Rosters()
                         .topic(A, 2)
@@ -114,7 +114,7 @@ class UniformAssignorTest {
     }
 
     @Test
-    void membersThatWantDifferentTopicsAreAsEvenAsTheirWishesAllow() {
+    void differentSubscriptionsAreBalancedAsFarAsPossible() {
         AssignmentInput roster =
                 new Rosters()
                         .topic(A, 4)
@@ -133,7 +133,8 @@ class UniformAssignorTest {
 
     @Test
     void aChainOfMovesIsFoundWhereNoSingleMoveHelps() {
-        // m0 has too much of A, and can only give to m1, which in turn can give of B to m2.
+        // m0 has too many partitions of A and can only give them to m1, which can in turn give
+        // partitions of B to m2.
         AssignmentInput roster =
                 new Rosters()
                         .topic(A, 4)
@@ -153,7 +154,7 @@ class UniformAssignorTest {
     }
 
     @Test
-    void whoWantsAnotherTopicMovesNothingOfTheRest() {
+    void aMemberWithAnotherTopicMovesNoOtherPartitions() {
         PartitionSet m0 = PartitionSet.of(A, 0, 1);
         PartitionSet m1 = PartitionSet.of(A, 2, 3);
         AssignmentInput roster =
@@ -173,7 +174,7 @@ class UniformAssignorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void randomWishesLeaveNoPairThatOneMoveWouldLevel(long seed) {
+    void randomSubscriptionsLeaveNoPairThatOneMoveWouldBalance(long seed) {
         Random random = new Random(seed);
         List<UUID> topics = new ArrayList<>();
         Map<String, PartitionSet> before = new HashMap<>();
@@ -193,8 +194,8 @@ class UniformAssignorTest {
             AssignmentInput roster = rosters.roster();
             Map<String, PartitionSet> spread = uniform.assign(roster);
             Rosters.check(roster, spread);
-            for (Subscriber giver : roster.members()) {
-                for (Subscriber taker : roster.members()) {
+            for (AssignorMember giver : roster.members()) {
+                for (AssignorMember taker : roster.members()) {
                     boolean couldTake =
                             spread.get(giver.memberId()).topics().stream()
                                     .anyMatch(taker.topics()::contains);
@@ -228,7 +229,7 @@ class UniformAssignorTest {
                     rosters.member(id, wanted, before.getOrDefault(id, PartitionSet.EMPTY));
                 }
                 AssignmentInput roster = rosters.roster();
-                // Not the time of day, in which other tests have their part.
+                // CPU time, because wall time is affected by other tests.
                 long startNs = thread.getCurrentThreadCpuTime();
                 before = uniform.assign(roster);
                 bestNs = Math.min(bestNs, thread.getCurrentThreadCpuTime() - startNs);

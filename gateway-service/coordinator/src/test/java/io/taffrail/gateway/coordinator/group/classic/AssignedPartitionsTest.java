@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class AssignedPartitionsTest {
 
     @Test
-    void whatAKafkaClientWroteIsRead() {
+    void aKafkaClientsAssignmentIsParsed() {
         ByteBuffer written =
                 ConsumerProtocol.serializeAssignment(
                         new Assignment(List.of(kafkas("orders", 0), kafkas("bills", 7))));
@@ -24,7 +24,7 @@ class AssignedPartitionsTest {
     }
 
     @Test
-    void bytesOfOthersAreNoPartitions() {
+    void anUnknownFormatHasNoPartitions() {
         assertThat(read(ByteBuffer.wrap(new byte[] {1}))).isEmpty();
         assertThat(read(ByteBuffer.wrap(new byte[] {0, 0, 127, 0, 0, 0, 127, 127}))).isEmpty();
         assertThat(read(ByteBuffer.wrap(new byte[] {0, 0, 0, 0, 0, 1, -1, -1}))).isEmpty();

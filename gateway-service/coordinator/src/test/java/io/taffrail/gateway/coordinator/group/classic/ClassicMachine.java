@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
 import io.taffrail.gateway.coordinator.Call;
-import io.taffrail.gateway.coordinator.ShardMachine;
+import io.taffrail.gateway.coordinator.CoordinatorStateMachine;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
@@ -9,8 +9,9 @@ import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.function.Supplier;
 
-/** A shard in which there is no protocol but the classic one. */
-public final class ClassicMachine implements ShardMachine<ClassicRequest<?>, GroupEntry> {
+/** A coordinator partition that supports only the classic protocol. */
+public final class ClassicMachine
+        implements CoordinatorStateMachine<ClassicRequest<?>, GroupEntry> {
 
     private final Groups groups = new Groups();
     private final ClassicProtocol protocol;

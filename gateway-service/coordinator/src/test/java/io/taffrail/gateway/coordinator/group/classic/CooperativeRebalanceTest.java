@@ -3,13 +3,13 @@ package io.taffrail.gateway.coordinator.group.classic;
 import org.junit.jupiter.api.Test;
 
 /**
- * KIP-429: what a member keeps stands in its metadata, and is the business of the members. Two
- * rebalances follow each other, the second one asked for by whoever gave something up.
+ * KIP-429: a member's owned partitions are in its metadata, which only the members interpret. Two
+ * rebalances follow each other, and a member that revoked a partition triggers the second.
  */
 class CooperativeRebalanceTest {
 
     @Test
-    void aPartitionIsGivenUpInOneRebalanceAndTakenInTheNext() {
+    void aPartitionIsRevokedInOneRebalanceAndAssignedInTheNext() {
         new Transcript()
                 .plays(
                         """

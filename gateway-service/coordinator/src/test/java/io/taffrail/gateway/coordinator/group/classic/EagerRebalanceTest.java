@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.classic;
 
 import org.junit.jupiter.api.Test;
 
-/** Whole rebalances, as consumers that give up everything go through them. */
+/** Complete rebalances of eager consumers, which revoke all their partitions. */
 class EagerRebalanceTest {
 
     private final Transcript transcript = new Transcript();
@@ -76,7 +76,7 @@ class EagerRebalanceTest {
     }
 
     @Test
-    void aLeaderThatDiesIsFollowedByWhoeverIsInForTheLongest() {
+    void aDeadLeaderIsSucceededByTheOldestMember() {
         stableWithTwo()
                 .plays(
                         """
@@ -90,7 +90,7 @@ class EagerRebalanceTest {
     }
 
     @Test
-    void aLeaderThatDiesBeforeItAssignsIsNotWaitedForLongerThanARebalanceMayTake() {
+    void aLeaderThatDiesBeforeAssigningIsAwaitedOnlyForTheRebalanceTimeout() {
         stableWithTwo()
                 .plays(
                         """
@@ -107,7 +107,7 @@ class EagerRebalanceTest {
     }
 
     @Test
-    void aLeaderThatOnlyBeatsAndNeverAssignsIsRemovedWithAllWhoDidNotSync() {
+    void aLeaderThatNeverAssignsIsRemovedWithAllMembersThatDidNotSync() {
         stableWithTwo()
                 .plays(
                         """
@@ -144,7 +144,7 @@ class EagerRebalanceTest {
     }
 
     @Test
-    void whoDoesNotRejoinInTimeIsNotInTheNextGeneration() {
+    void aMemberThatDoesNotRejoinInTimeIsNotInTheNextGeneration() {
         stableWithTwo()
                 .plays(
                         """

@@ -9,7 +9,7 @@ class JoinRulesTest {
     private final Transcript transcript = new Transcript();
 
     @Test
-    void aSessionTimeoutMustBeWithinTheBounds() {
+    void aSessionTimeoutMustBeWithinTheLimits() {
         transcript.plays(
                 """
                 > a joins range session=5999
@@ -22,7 +22,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void anIdThatIsNotUsedWithinTheSessionTimeoutIsForgottenAndTheGroupWithIt() {
+    void anUnusedMemberIdExpiresWithItsGroupAfterTheSessionTimeout() {
         transcript.plays(
                 """
                 > a joins range
@@ -35,7 +35,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void anIdThatNobodyGaveIsRefused() {
+    void anUnknownMemberIdIsRejected() {
         transcript.plays(
                 """
                 > a joins as made-up range
@@ -45,7 +45,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void clientsBeforeKip394AreLetInAtOnce() {
+    void clientsBeforeKip394JoinImmediately() {
         transcript.plays(
                 """
                 > a joins range v3
@@ -55,7 +55,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void theFirstRebalanceIsDrawnOutWhileMembersKeepComing() {
+    void theInitialRebalanceIsExtendedWhileMembersKeepJoining() {
         transcript.plays(
                 """
                 > a joins range v3
@@ -74,7 +74,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void theFirstRebalanceIsNeverDrawnOutBeyondTheRebalanceTimeout() {
+    void theInitialRebalanceIsNeverExtendedBeyondTheRebalanceTimeout() {
         transcript.plays(
                 """
                 > a joins range v3 rebalance=4000
@@ -90,7 +90,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void aRebalanceWaitsForWhoeverWasGivenAnId() {
+    void aRebalanceWaitsForPendingMembers() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         transcript.plays(
                 """
@@ -106,7 +106,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void whoWasGivenAnIdAndLeavesIsNotWaitedForAndDisturbsNobody() {
+    void aPendingMemberThatLeavesIsNotAwaitedAndTriggersNoRebalance() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         transcript.plays(
                 """
@@ -128,7 +128,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void membersVoteForTheProtocolThatMostLikeBest() {
+    void theProtocolWithTheMostVotesIsSelected() {
         transcript.plays(
                 """
                 > a joins range,sticky v3
@@ -142,7 +142,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void membersThatShareNoProtocolAreNotLetIn() {
+    void aMemberWithoutACommonProtocolIsRejected() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         transcript.plays(
                 """
@@ -158,7 +158,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void aMemberThatOffersNothingIsNotLetInEvenWhenItIsTheFirst() {
+    void aMemberWithoutProtocolsIsRejectedEvenIfItIsTheFirst() {
         transcript.plays(
                 """
                 > a joins nothing
@@ -170,7 +170,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void anEmptyGroupMayComeBackAsSomethingElse() {
+    void anEmptyGroupMayChangeItsProtocolType() {
         transcript.plays(
                 """
                 > a joins range v3
@@ -189,7 +189,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void aFollowerThatAsksAgainIsToldOfTheGenerationThatItIsIn() {
+    void aFollowerThatRejoinsGetsTheCurrentGeneration() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         transcript.plays(
                 """
@@ -201,7 +201,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void aLeaderThatAsksAgainRebalancesSinceItMayKnowOfNewPartitions() {
+    void aLeaderThatRejoinsTriggersARebalanceBecauseItMayKnowNewPartitions() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         transcript.plays(
                 """
@@ -217,7 +217,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void aFollowerWithAnotherSubscriptionRebalancesAlsoWhileAGenerationCompletes() {
+    void aFollowerWithANewSubscriptionRebalancesEvenWhileAGenerationCompletes() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         transcript.plays(
                 """
@@ -238,7 +238,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void ofTwoRequestsOfOneMemberTheLaterOneIsAnsweredWithAPlace() {
+    void aMembersSecondJoinSupersedesItsFirst() {
         transcript.plays(
                 """
                 > a joins range
@@ -252,7 +252,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void aFullGroupLetsNobodyMoreIn() {
+    void aFullGroupRejectsNewMembers() {
         transcript.under(Transcript.settings(0, 2)).plays(FULL);
         transcript.plays(
                 """
@@ -272,7 +272,7 @@ class JoinRulesTest {
     }
 
     @Test
-    void aGroupThatIsLargerThanTheNewBoundShrinksWhenItIsLoaded() {
+    void aGroupAboveTheNewSizeLimitShrinksWhenItIsLoaded() {
         transcript.under(Transcript.settings(0, 2)).plays(FULL);
         transcript.plays(
                 """
@@ -303,7 +303,7 @@ class JoinRulesTest {
             """;
 
     @Test
-    void aNewMemberThatNeverHearsOfItsPlaceIsRemovedInTheEnd() {
+    void aNewMemberWhoseJoinNeverCompletesIsEventuallyRemoved() {
         transcript.under(Transcript.settings(400_000, 2));
         transcript.plays(
                 """

@@ -3,14 +3,14 @@ package io.taffrail.gateway.coordinator.group.classic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A group whose members say more than the log takes in one entry. */
+/** A group whose members' metadata exceeds the size limit of one log entry. */
 class LargeGroupTest {
 
     private final Rehearsal<ClassicRequest<?>, GroupEntry> stage =
@@ -19,30 +19,30 @@ class LargeGroupTest {
 
     @Test
     void itsSyncFailsAndNothingIsWritten() {
-        JoinAnswer.Joined member = join("");
+        JoinResult.Joined member = join("");
         int writtenBefore = stage.log().size();
         stage.takeNone(entry -> entry instanceof ClassicGroupWritten);
 
-        assertThat(sync(member).refusal()).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
+        assertThat(sync(member).rejection()).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
 
         assertThat(stage.log()).hasSize(writtenBefore);
     }
 
     @Test
-    void itGoesOnOnceItsMembersSayLess() {
-        JoinAnswer.Joined member = join("");
+    void itRecoversOnceItsMetadataIsSmaller() {
+        JoinResult.Joined member = join("");
         stage.takeNone(entry -> true);
         sync(member);
         stage.takeNone(entry -> false);
 
-        JoinAnswer.Joined again = join(member.memberId());
+        JoinResult.Joined again = join(member.memberId());
 
         assertThat(again.generation()).isGreaterThan(member.generation());
         assertThat(sync(again).value().protocolName()).isEqualTo("range");
     }
 
-    private JoinAnswer.Joined join(String memberId) {
-        Asked<JoinAnswer> joining =
+    private JoinResult.Joined join(String memberId) {
+        Requested<JoinResult> joining =
                 stage.ask(
                         new ClassicRequest.Join(
                                 "orders",
@@ -57,10 +57,10 @@ class LargeGroupTest {
                                 false,
                                 false));
         stage.advance(1);
-        return (JoinAnswer.Joined) joining.value();
+        return (JoinResult.Joined) joining.value();
     }
 
-    private Asked<SyncAnswer> sync(JoinAnswer.Joined member) {
+    private Requested<SyncResult> sync(JoinResult.Joined member) {
         return stage.ask(
                 new ClassicRequest.Sync(
                         "orders",

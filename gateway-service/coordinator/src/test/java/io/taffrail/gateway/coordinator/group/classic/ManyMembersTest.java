@@ -3,9 +3,9 @@ package io.taffrail.gateway.coordinator.group.classic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,8 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Many clients that join, sync, fall silent, restart and leave at random while the shard moves
- * about; then they behave, and the group must come to rest. Replay one with {@code -Dseed=}.
+ * Many clients randomly join, sync, stop responding, restart and leave while the coordinator
+ * partition moves. Then they behave correctly, and the group must stabilize. Replay a run with
+ * {@code -Dseed=}.
  */
 class ManyMembersTest {
 
@@ -30,10 +31,10 @@ class ManyMembersTest {
                     () -> new ClassicMachine(() -> Transcript.settings(3_000, Integer.MAX_VALUE)));
     private final List<Client> clients = new ArrayList<>();
 
-    /** Who was told that they lead, by generation; a takeover may give a number out again. */
+    /** The leader of each generation. A generation number may be reused after a takeover. */
     private final Map<Integer, String> leaders = new HashMap<>();
 
-    /** The generation that each member id was last told of, whether its client listened or not. */
+    /** The last generation sent to each member id, whether or not its client received it. */
     private final Map<String, Integer> told = new HashMap<>();
 
     static List<Long> seeds() {
@@ -48,11 +49,11 @@ class ManyMembersTest {
         final boolean isStatic;
         String memberId = "";
         int generation = -1;
-        List<JoinAnswer.Participant> others = List.of();
+        List<JoinResult.Participant> others = List.of();
         boolean hasAssignment;
         boolean isSilent;
-        @Nullable Asked<JoinAnswer> joining;
-        @Nullable Asked<SyncAnswer> syncing;
+        @Nullable Requested<JoinResult> joining;
+        @Nullable Requested<SyncResult> syncing;
 
         Client(String name, boolean isStatic) {
             this.name = name;
@@ -63,7 +64,7 @@ class ManyMembersTest {
             return isStatic ? name : null;
         }
 
-        /** What a client does next, as a real one would. */
+        /** Performs the next step of a real client. */
         void go() {
             if (isSilent) {
                 return;
@@ -95,9 +96,9 @@ class ManyMembersTest {
                                     true,
                                     true));
             joining.future()
-                    .thenAccept(answer -> {
-                        if (answer instanceof Answer.Given<JoinAnswer> given
-                                && given.value() instanceof JoinAnswer.Joined joined) {
+                    .thenAccept(response -> {
+                        if (response instanceof CallResult.Success<JoinResult> given
+                                && given.value() instanceof JoinResult.Joined joined) {
                             told.put(joined.memberId(), joined.generation());
                         }
                     });
@@ -106,7 +107,7 @@ class ManyMembersTest {
 
         private void sync() {
             Map<String, OpaqueBytes> assignments = new HashMap<>();
-            for (JoinAnswer.Participant each : others) {
+            for (JoinResult.Participant each : others) {
                 assignments.put(each.memberId(), opaque(generation + " to " + each.memberId()));
             }
             syncing =
@@ -127,47 +128,48 @@ class ManyMembersTest {
                     stage.ask(
                             new ClassicRequest.Heartbeat(
                                     GROUP, memberId, instanceId(), generation));
-            if (beat.future().join() instanceof Answer.Refused<ClassicHeartbeatAnswer> refused) {
-                refused(refused);
+            if (beat.future().join()
+                    instanceof CallResult.Failure<ClassicHeartbeatResult> rejected) {
+                rejected(rejected);
             }
         }
 
         private void hear() {
             if (joining != null && !joining.isOpen()) {
-                Answer<JoinAnswer> answer = joining.future().join();
+                CallResult<JoinResult> response = joining.future().join();
                 joining = null;
-                switch (answer) {
-                    case Answer.Given<JoinAnswer> given -> joined(given.value());
-                    case Answer.Refused<JoinAnswer> refused -> refused(refused);
+                switch (response) {
+                    case CallResult.Success<JoinResult> given -> joined(given.value());
+                    case CallResult.Failure<JoinResult> rejected -> rejected(rejected);
                 }
             }
             if (syncing != null && !syncing.isOpen()) {
-                Answer<SyncAnswer> answer = syncing.future().join();
+                CallResult<SyncResult> response = syncing.future().join();
                 syncing = null;
-                switch (answer) {
-                    case Answer.Given<SyncAnswer> given -> assigned(given.value());
-                    case Answer.Refused<SyncAnswer> refused -> refused(refused);
+                switch (response) {
+                    case CallResult.Success<SyncResult> given -> assigned(given.value());
+                    case CallResult.Failure<SyncResult> rejected -> rejected(rejected);
                 }
             }
         }
 
-        private void joined(JoinAnswer answer) {
-            memberId = answer.memberId();
-            if (answer instanceof JoinAnswer.Joined joined) {
+        private void joined(JoinResult response) {
+            memberId = response.memberId();
+            if (response instanceof JoinResult.Joined joined) {
                 generation = joined.generation();
                 hasAssignment = false;
                 others = joined.members();
                 if (!others.isEmpty()) {
                     assertThat(joined.leader()).isEqualTo(memberId);
                     assertThat(others)
-                            .extracting(JoinAnswer.Participant::memberId)
+                            .extracting(JoinResult.Participant::memberId)
                             .contains(memberId)
                             .doesNotHaveDuplicates();
                     assertThat(others)
                             .as("only who joined is in generation %d", generation)
                             .allMatch(each ->
                                     each.instanceId() != null
-                                            // Came back to what was there before the takeover.
+                                            // Reverted to the state before the takeover.
                                             || joined.skipAssignment()
                                             || told.getOrDefault(each.memberId(), -1)
                                                     >= joined.generation());
@@ -180,10 +182,10 @@ class ManyMembersTest {
             }
         }
 
-        private void assigned(SyncAnswer assigned) {
+        private void assigned(SyncResult assigned) {
             hasAssignment = true;
             String text = new String(assigned.assignment().bytes(), StandardCharsets.UTF_8);
-            // Static members take over what was assigned to the id that they had before.
+            // Static members inherit the assignment of their previous member id.
             boolean isOwn = text.equals(generation + " to " + memberId);
             boolean isInherited = isStatic && text.startsWith(generation + " to " + name + "-");
             boolean isNothing = text.isEmpty() && isStatic;
@@ -192,13 +194,13 @@ class ManyMembersTest {
                     .isTrue();
         }
 
-        private void refused(Answer.Refused<?> refused) {
+        private void rejected(CallResult.Failure<?> rejected) {
             generation = -1;
             hasAssignment = false;
-            switch (refused.rejected().reason()) {
+            switch (rejected.rejected().reason()) {
                 case UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID -> memberId = "";
                 case REBALANCE_IN_PROGRESS, ILLEGAL_GENERATION -> {}
-                default -> throw new AssertionError(name + ": " + refused.rejected());
+                default -> throw new AssertionError(name + ": " + rejected.rejected());
             }
         }
 
@@ -230,7 +232,7 @@ class ManyMembersTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aGroupThatWentThroughEverythingComesToRest(long seed) {
+    void aGroupStabilizesAfterRandomFaults(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 6; i++) {
             clients.add(new Client("c" + i, i % 3 == 0));
@@ -259,7 +261,10 @@ class ManyMembersTest {
         stage.advance(random.nextInt(1_500));
     }
 
-    /** Who waits is told nothing by the new owner, so it asks again, with the id that it has. */
+    /**
+     * The new owner does not respond to waiting requests, so their clients retry with their current
+     * ids.
+     */
     private void takeover() {
         leaders.clear();
         told.clear();

@@ -4,23 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
+import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.GroupType;
-import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Snapshot;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.WrittenMember;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What offsets and listings ask of a classic group. */
+/** The classic group's rules for offset commits and listings. */
 class MembershipRulesTest {
 
     private final Transcript transcript = new Transcript();
@@ -37,10 +37,10 @@ class MembershipRulesTest {
     }
 
     @Test
-    void whoIsNoMemberCommitsOnlyWhereThereAreNone() {
+    void aNonMemberMayCommitOnlyToAnEmptyGroup() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         assertThat(commit("", -1)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
-        assertThat(reason(transcript.group().judgeCommit("", null, -1, true))).isNull();
+        assertThat(reason(transcript.group().validateCommit("", null, -1, true))).isNull();
         transcript.plays(
                 """
                 > a leaves
@@ -53,7 +53,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void aCommitWaitsUntilTheMemberKnowsWhatItReads() {
+    void aCommitIsRejectedUntilTheMemberHasItsAssignment() {
         transcript
                 .plays(EagerRebalanceTest.TWO_MEMBERS)
                 .plays(
@@ -61,7 +61,7 @@ class MembershipRulesTest {
                         > a joins range
                         """);
         String member = transcript.client("b").memberId;
-        // What it still reads from the generation before, it may commit before it rejoins.
+        // A member may commit the partitions of the previous generation before it rejoins.
         assertThat(commit(member, 1)).isNull();
         transcript.plays(
                 """
@@ -70,11 +70,11 @@ class MembershipRulesTest {
                 b: b1 in generation 2 by range, led by a1
                 """);
         assertThat(commit(member, 2)).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
-        assertThat(reason(transcript.group().judgeCommit(member, null, 2, true))).isNull();
+        assertThat(reason(transcript.group().validateCommit(member, null, 2, true))).isNull();
     }
 
     @Test
-    void aStaticMemberThatWasReplacedCommitsNoMore() {
+    void aReplacedStaticMemberCannotCommit() {
         transcript.plays(
                 """
                 > a joins range static
@@ -90,23 +90,23 @@ class MembershipRulesTest {
                 > a joins range v8
                 a: a2 in generation 1 by range, led by a1
                 """);
-        assertThat(reason(transcript.group().judgeCommit(old, "a", 1, false)))
+        assertThat(reason(transcript.group().validateCommit(old, "a", 1, false)))
                 .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
-        assertThat(reason(transcript.group().judgeCommit(old, "b", 1, false)))
+        assertThat(reason(transcript.group().validateCommit(old, "b", 1, false)))
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void anybodyReadsWhatWasCommitted() {
+    void anyClientCanFetchCommittedOffsets() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
-        assertThat(transcript.group().judgeFetch("somebody", 77)).isNull();
-        assertThat(transcript.group().judgeFetch(null, -1)).isNull();
+        assertThat(transcript.group().validateFetch("somebody", 77)).isNull();
+        assertThat(transcript.group().validateFetch(null, -1)).isNull();
     }
 
     @Test
-    void theGroupIsListedAsWhatItIs() {
+    void theGroupIsListedWithItsTypeAndState() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
-        Membership group = transcript.group();
+        GroupMembership group = transcript.group();
         assertThat(group.type()).isEqualTo(GroupType.CLASSIC);
         assertThat(group.state()).isEqualTo("Stable");
         assertThat(group.protocolType()).isEqualTo("consumer");
@@ -114,7 +114,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void anEmptyGroupKnowsSinceWhenAlsoAfterATakeover() {
+    void theTimeAGroupBecameEmptySurvivesATakeover() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         transcript.plays(
                 """
@@ -141,20 +141,20 @@ class MembershipRulesTest {
     }
 
     @Test
-    void consumersThatSayItInAnotherWayCountAsReadersOfEverything() {
+    void anUnreadableSubscriptionCountsAsSubscribedToEverything() {
         byte[] lies = ByteBuffer.allocate(6).putShort((short) 3).putInt(1_000_000).array();
         assertThat(groupOf("consumer", lies).isSubscribedTo("orders")).isTrue();
         assertThat(groupOf("consumer", new byte[1]).isSubscribedTo("orders")).isTrue();
     }
 
     @Test
-    void membersThatAreNoConsumersReadNoTopics() {
+    void membersThatAreNotConsumersSubscribeToNoTopics() {
         assertThat(groupOf("connect", subscription(1, "orders")).isSubscribedTo("orders"))
                 .isFalse();
     }
 
     @Test
-    void aCommitIsASignOfLife() {
+    void aCommitCountsAsAHeartbeat() {
         var stage =
                 new Rehearsal<GroupRequest<?>, GroupEntry>(
                         () -> new GroupMachine(() -> GroupSettings.DEFAULT));
@@ -183,14 +183,14 @@ class MembershipRulesTest {
                 .value();
         stage.advance(9_000);
         assertThat(stage.ask(new ClassicRequest.Heartbeat("g", member, null, 1)).value())
-                .isEqualTo(ClassicHeartbeatAnswer.AND_WELL);
+                .isEqualTo(ClassicHeartbeatResult.AND_WELL);
     }
 
     private @Nullable ErrorCode commit(String memberId, int generation) {
-        return reason(transcript.group().judgeCommit(memberId, null, generation, false));
+        return reason(transcript.group().validateCommit(memberId, null, generation, false));
     }
 
-    private static @Nullable ErrorCode reason(@Nullable Rejected rejected) {
+    private static @Nullable ErrorCode reason(@Nullable Rejection rejected) {
         return rejected == null ? null : rejected.reason();
     }
 
@@ -206,11 +206,11 @@ class MembershipRulesTest {
                         new OpaqueBytes(metadata),
                         OpaqueBytes.EMPTY);
         var group = new ClassicGroup("g", 0);
-        group.become(new Snapshot(protocolType, 1, "range", "m", 0, List.of(member)));
+        group.applySnapshot(new Snapshot(protocolType, 1, "range", "m", 0, List.of(member)));
         return group;
     }
 
-    /** As consumers write it: the topics, and then what later versions added. */
+    /** The consumer protocol's encoding: the topics, followed by the fields of later versions. */
     private static byte[] subscription(int version, String... topics) {
         var bytes = ByteBuffer.allocate(200).putShort((short) version).putInt(topics.length);
         for (String topic : topics) {

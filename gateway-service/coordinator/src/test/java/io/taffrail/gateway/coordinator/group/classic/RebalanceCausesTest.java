@@ -7,7 +7,7 @@ import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What a coordinator remembers of the causes of rebalances. */
+/** The rebalance causes that a coordinator records. */
 class RebalanceCausesTest {
 
     private final Transcript transcript = new Transcript();
@@ -27,7 +27,7 @@ class RebalanceCausesTest {
     }
 
     @Test
-    void aMemberThatDiesIsToldWithItsSessionTimeout() {
+    void aDeadMemberIsReportedWithItsSessionTimeout() {
         transcript
                 .plays(EagerRebalanceTest.TWO_MEMBERS)
                 .plays(

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.classic;
 
 import org.junit.jupiter.api.Test;
 
-/** KIP-345 and KIP-814: members with a name of their own, which may restart without a rebalance. */
+/** KIP-345 and KIP-814: members with an instance id, which may restart without a rebalance. */
 class StaticMembersTest {
 
     private final Transcript transcript = new Transcript();
@@ -21,7 +21,7 @@ class StaticMembersTest {
             """;
 
     @Test
-    void aFollowerThatRestartsTakesItsAssignmentOver() {
+    void aFollowerThatRestartsKeepsItsAssignment() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(
@@ -39,7 +39,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void aLeaderThatRestartsIsToldToLeaveTheAssignmentAsItIs() {
+    void aLeaderThatRestartsIsInstructedToSkipAssignment() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(
@@ -53,7 +53,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void aLeaderThatRestartsAndCannotSkipIsNotToldThatItLeads() {
+    void aRestartedLeaderThatCannotSkipAssignmentIsNotReportedAsLeader() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(
@@ -67,7 +67,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void theOldProcessIsFencedWhateverItAsks() {
+    void everyRequestOfTheOldProcessIsFenced() {
         transcript.plays(TWO_STATIC);
         Transcript.Client old = transcript.client("b");
         String before = old.memberId;
@@ -92,7 +92,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void anOldProcessThatWaitsToJoinIsFencedAtOnce() {
+    void anOldProcessThatWaitsToJoinIsFencedImmediately() {
         transcript.plays(
                 """
                 > a joins range static
@@ -129,7 +129,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void aRestartWhileTheLeaderAssignsBeginsAnew() {
+    void aRestartWhileTheLeaderAssignsTriggersANewRebalance() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(
@@ -151,7 +151,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void oneThatIsAwayDuringARebalanceStaysAsLongAsItsSession() {
+    void aMemberAbsentDuringARebalanceStaysUntilItsSessionExpires() {
         transcript.plays(
                 """
                 > a joins range static session=100000 rebalance=20000
@@ -170,7 +170,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void theLeadGoesToSomebodyWhoIsThere() {
+    void leadershipGoesToAMemberThatHasRejoined() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(
@@ -200,7 +200,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void anAdminSendsAStaticMemberAwayByItsName() {
+    void anAdminRemovesAStaticMemberByItsInstanceId() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(
@@ -217,7 +217,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void aDeadStaticMemberKeepsItsPlaceUntilItsSessionEnds() {
+    void aDeadStaticMemberStaysUntilItsSessionExpires() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(
@@ -232,7 +232,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void whoCameBackIsKnownUnderItsNewIdAfterATakeover() {
+    void aRestartedMembersNewIdSurvivesATakeover() {
         transcript
                 .plays(TWO_STATIC)
                 .plays(

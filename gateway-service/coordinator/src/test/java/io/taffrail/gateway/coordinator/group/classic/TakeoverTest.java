@@ -10,13 +10,13 @@ import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Written
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is left of a group when another gateway takes its shard over. */
+/** A group's state after another gateway takes over its coordinator partition. */
 class TakeoverTest {
 
     private final Transcript transcript = new Transcript();
 
     @Test
-    void membersOfAStableGroupGoOnAsIfNothingHadHappened() {
+    void membersOfAStableGroupContinueUnaffected() {
         transcript
                 .plays(EagerRebalanceTest.TWO_MEMBERS)
                 .plays(
@@ -32,7 +32,7 @@ class TakeoverTest {
     }
 
     @Test
-    void sessionsBeginAnew() {
+    void sessionsRestart() {
         transcript
                 .plays(EagerRebalanceTest.TWO_MEMBERS)
                 .plays(
@@ -51,7 +51,7 @@ class TakeoverTest {
     }
 
     @Test
-    void aGenerationThatHadNoAssignmentsIsForgottenAndItsMembersJoinAnew() {
+    void aGenerationWithoutAssignmentsIsLostAndItsMembersRejoin() {
         transcript
                 .plays(EagerRebalanceTest.TWO_MEMBERS)
                 .plays(
@@ -73,7 +73,7 @@ class TakeoverTest {
     }
 
     @Test
-    void whoJoinedAGroupThatWasNeverStableIsUnknown() {
+    void aMemberOfAGroupThatWasNeverStableIsUnknown() {
         transcript.plays(
                 """
                 > a joins range
@@ -106,14 +106,14 @@ class TakeoverTest {
     }
 
     @Test
-    void anEarlierEntryLeavesNoTraceOfItself() {
+    void aLaterEntryFullyReplacesAnEarlierOne() {
         var first = entry(1, "range", member("a1", "m", "x"), member("b1", "m", "y"));
         var second = entry(2, "sticky", member("b1", "n", "z"));
         assertThat(replayed(first, second)).isEqualTo(replayed(second));
     }
 
     @Test
-    void anEntryWithoutValueForgetsTheGroup() {
+    void aTombstoneDeletesTheGroup() {
         var forgotten = new ClassicGroupWritten(Transcript.GROUP, null);
         assertThat(
                         machineAfter(entry(1, "range", member("a1", "m", "x")), forgotten)

@@ -3,10 +3,10 @@ package io.taffrail.gateway.coordinator.group.classic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.CallResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients of one group and its coordinator say to each other, as text. A line after {@code >}
- * is carried out, and the lines after it are what was answered, in the order of the questions. A
- * client called {@code a} has the member id {@code a1}, then {@code a2}, and so on.
+ * A textual script of the requests of one group's clients and the coordinator's responses. A line
+ * that starts with {@code >} is executed, and the following lines are the responses, in request
+ * order. A client called {@code a} has the member id {@code a1}, then {@code a2}, and so on.
  *
  * <pre>
  * > a joins range,sticky [static] [v3] [session=10000] [rebalance=60000] [type=connect]
@@ -50,7 +50,8 @@ final class Transcript {
         @Nullable String instanceId;
     }
 
-    private record Question(String who, Asked<?> asked, Function<Object, String> answer) {}
+    private record Question(
+            String who, Requested<?> requested, Function<Object, String> response) {}
 
     static GroupSettings settings(int initialDelayMs, int maxSize) {
         var all = GroupSettings.DEFAULT;
@@ -73,7 +74,9 @@ final class Transcript {
         return this;
     }
 
-    /** Carries out the lines after {@code >}, and expects exactly the others as answers. */
+    /**
+     * Executes the lines that start with {@code >}, and expects exactly the others as responses.
+     */
     Transcript plays(String script) {
         text.setLength(0);
         script.lines().filter(line -> line.startsWith(">")).forEach(this::play);
@@ -167,15 +170,16 @@ final class Transcript {
         ask(
                 name,
                 request,
-                answer -> {
-                    switch (answer) {
-                        case JoinAnswer.ComeAgain again -> client.memberId = again.memberId();
-                        case JoinAnswer.Joined joined -> {
+                response -> {
+                    switch (response) {
+                        case JoinResult.MemberIdRequired again ->
+                                client.memberId = again.memberId();
+                        case JoinResult.Joined joined -> {
                             client.memberId = joined.memberId();
                             client.generation = joined.generation();
                         }
                     }
-                    return said(answer);
+                    return said(response);
                 });
     }
 
@@ -219,8 +223,8 @@ final class Transcript {
                         GROUP,
                         List.of(new LeavingMember(leaver.memberId, leaver.instanceId, null))),
                 outcomes -> {
-                    var refused = outcomes.getFirst().refused();
-                    return refused == null ? name + " left" : refused.reason().toString();
+                    var rejected = outcomes.getFirst().error();
+                    return rejected == null ? name + " left" : rejected.reason().toString();
                 });
     }
 
@@ -236,32 +240,33 @@ final class Transcript {
                     isOurs
                             ? new Question(
                                     "old " + name,
-                                    question.asked(),
-                                    answer -> answer instanceof JoinAnswer ? "joined" : "assigned")
+                                    question.requested(),
+                                    response ->
+                                            response instanceof JoinResult ? "joined" : "assigned")
                             : question);
         }
     }
 
-    @SuppressWarnings("unchecked") // only ever given the answer to this request
+    @SuppressWarnings("unchecked") // only called with the response to this request
     private <R> void ask(String who, ClassicRequest<R> request, Function<R, String> told) {
         open.add(new Question(who, stage.ask(request), given -> told.apply((R) given)));
     }
 
     private void report() {
         for (Question question : List.copyOf(open)) {
-            if (question.asked().isOpen()) {
+            if (question.requested().isOpen()) {
                 continue;
             }
             open.remove(question);
-            Answer<?> answer = question.asked().future().join();
+            CallResult<?> response = question.requested().future().join();
             say(
                     question.who()
                             + ": "
-                            + switch (answer) {
-                                case Answer.Given<?> given ->
-                                        question.answer().apply(given.value());
-                                case Answer.Refused<?> refused ->
-                                        refused.rejected().reason().toString();
+                            + switch (response) {
+                                case CallResult.Success<?> given ->
+                                        question.response().apply(given.value());
+                                case CallResult.Failure<?> rejected ->
+                                        rejected.rejected().reason().toString();
                             });
         }
     }
@@ -270,10 +275,10 @@ final class Transcript {
         text.append(line).append('\n');
     }
 
-    private String said(JoinAnswer answer) {
-        return switch (answer) {
-            case JoinAnswer.ComeAgain again -> "come again as " + shortId(again.memberId());
-            case JoinAnswer.Joined joined ->
+    private String said(JoinResult response) {
+        return switch (response) {
+            case JoinResult.MemberIdRequired again -> "come again as " + shortId(again.memberId());
+            case JoinResult.Joined joined ->
                     "%s in generation %d by %s, led by %s%s%s"
                             .formatted(
                                     shortId(joined.memberId()),
@@ -342,7 +347,7 @@ final class Transcript {
         return given;
     }
 
-    /** Ids begin with the client's id, or with the name of the static member. */
+    /** Member ids begin with the client id, or with a static member's instance id. */
     private static String owner(String memberId) {
         return memberId.replaceAll("-.*", "");
     }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A member as a consumer's own code behaves: it learns, and gives up when it is told to. */
+/**
+ * A member that behaves like a real consumer: it applies assignments, and revokes partitions on
+ * request.
+ */
 final class Client {
 
     private final Stage stage;
@@ -35,13 +38,13 @@ final class Client {
         return this;
     }
 
-    /** As that client id says it; a gateway's tells its life. */
+    /** Sets the client id. A gateway's client id identifies its incarnation. */
     Client from(String client) {
         clientId = client;
         return this;
     }
 
-    /** Whose user may know of these topics alone. */
+    /** Restricts the member's user to describing these topics. */
     Client seeing(String... names) {
         isVisible = Set.of(names)::contains;
         return this;
@@ -69,56 +72,56 @@ final class Client {
         return this;
     }
 
-    ErrorCode refusedJoin(String... names) {
+    ErrorCode rejectedJoin(String... names) {
         topics = List.of(names);
-        return joining().refusal();
+        return joining().rejection();
     }
 
-    ErrorCode refusedRegex(String expression) {
+    ErrorCode rejectedRegex(String expression) {
         regex = expression;
-        return joining().refusal();
+        return joining().rejection();
     }
 
-    private Asked<HeartbeatAnswer> joining() {
+    private Requested<ConsumerHeartbeatResult> joining() {
         owned = PartitionSet.EMPTY;
         told = PartitionSet.EMPTY;
         return stage.ask(heartbeat(Heartbeat.JOIN, topics, regex, PartitionSet.EMPTY));
     }
 
-    /** Says that it lives, and what it owns if that has changed. */
-    HeartbeatAnswer beat() {
-        HeartbeatAnswer answer =
+    /** Sends a heartbeat, with the owned partitions if they have changed. */
+    ConsumerHeartbeatResult beat() {
+        ConsumerHeartbeatResult response =
                 stage.ask(heartbeat(epoch, null, null, owned.equals(told) ? null : owned)).value();
         told = owned;
-        took(answer);
-        return answer;
+        took(response);
+        return response;
     }
 
-    /** Has been given an assignment, but does not act on it. */
-    HeartbeatAnswer stubbornBeat() {
-        HeartbeatAnswer answer = stage.ask(heartbeat(epoch, null, null, null)).value();
-        epoch = answer.memberEpoch();
-        return answer;
+    /** Sends a heartbeat, but ignores the assignment in the response. */
+    ConsumerHeartbeatResult stubbornBeat() {
+        ConsumerHeartbeatResult response = stage.ask(heartbeat(epoch, null, null, null)).value();
+        epoch = response.memberEpoch();
+        return response;
     }
 
-    ErrorCode refusedBeat() {
-        return stage.ask(heartbeat(epoch, null, null, owned)).refusal();
+    ErrorCode rejectedBeat() {
+        return stage.ask(heartbeat(epoch, null, null, owned)).rejection();
     }
 
-    ErrorCode refusedBeat(int saidEpoch, @Nullable PartitionSet saidOwned) {
-        return stage.ask(heartbeat(saidEpoch, null, null, saidOwned)).refusal();
+    ErrorCode rejectedBeat(int saidEpoch, @Nullable PartitionSet saidOwned) {
+        return stage.ask(heartbeat(saidEpoch, null, null, saidOwned)).rejection();
     }
 
-    HeartbeatAnswer beat(int saidEpoch, @Nullable PartitionSet saidOwned) {
+    ConsumerHeartbeatResult beat(int saidEpoch, @Nullable PartitionSet saidOwned) {
         return stage.ask(heartbeat(saidEpoch, null, null, saidOwned)).value();
     }
 
-    HeartbeatAnswer resubscribe(String... names) {
+    ConsumerHeartbeatResult resubscribe(String... names) {
         topics = List.of(names);
-        HeartbeatAnswer answer = stage.ask(heartbeat(epoch, topics, null, owned)).value();
+        ConsumerHeartbeatResult response = stage.ask(heartbeat(epoch, topics, null, owned)).value();
         told = owned;
-        took(answer);
-        return answer;
+        took(response);
+        return response;
     }
 
     void leave() {
@@ -126,13 +129,13 @@ final class Client {
     }
 
     void leaveForAWhile() {
-        stage.ask(heartbeat(Heartbeat.LEAVE_FOR_A_WHILE, null, null, null)).value();
+        stage.ask(heartbeat(Heartbeat.LEAVE_STATIC, null, null, null)).value();
     }
 
-    private void took(HeartbeatAnswer answer) {
-        epoch = answer.memberEpoch();
-        if (answer.assignment() != null) {
-            owned = answer.assignment();
+    private void took(ConsumerHeartbeatResult response) {
+        epoch = response.memberEpoch();
+        if (response.assignment() != null) {
+            owned = response.assignment();
         }
     }
 

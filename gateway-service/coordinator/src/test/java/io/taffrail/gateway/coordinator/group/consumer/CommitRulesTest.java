@@ -2,18 +2,18 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** As a stock Kafka 4.3.1 answered the same questions. */
+/** The expected responses are those of a stock Kafka 4.3.1. */
 class CommitRulesTest {
 
     private final Stage stage = new Stage().topic("a", 6);
 
     @Test
-    void onlyTheMembersOwnEpochCommits() {
+    void aCommitRequiresTheMembersCurrentEpoch() {
         stage.client("m1").join("a");
 
         assertThat(commit("m1", 2)).isNull();
@@ -25,7 +25,7 @@ class CommitRulesTest {
     }
 
     @Test
-    void anEmptyGroupTakesOffsetsOfAnyone() {
+    void anEmptyGroupAcceptsCommitsFromNonMembers() {
         stage.client("m1").join("a").leave();
 
         assertThat(commit("", -1)).isNull();
@@ -33,16 +33,16 @@ class CommitRulesTest {
     }
 
     @Test
-    void aTransactionIsToldOfItsGeneration() {
+    void aStaleTransactionalCommitGetsIllegalGeneration() {
         stage.client("m1").join("a");
 
-        assertThat(reason(stage.group().judgeCommit("m1", null, 1, true)))
+        assertThat(reason(stage.group().validateCommit("m1", null, 1, true)))
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
-        assertThat(stage.group().judgeCommit("", null, -1, true)).isNull();
+        assertThat(stage.group().validateCommit("", null, -1, true)).isNull();
     }
 
     @Test
-    void offsetsAreToldToMembersAndToThoseWhoSayNothing() {
+    void offsetsAreReturnedToCurrentMembersAndToRequestsWithoutAMemberId() {
         stage.client("m1").join("a");
 
         assertThat(fetch("m1", 2)).isNull();
@@ -54,7 +54,7 @@ class CommitRulesTest {
     }
 
     @Test
-    void aLateCommitIsGoodForWhatHasNotChangedHands() {
+    void aLateCommitIsValidForPartitionsThatHaveNotMoved() {
         Client first = stage.client("m1").join("a");
         stage.client("m2").join("a");
         first.beat();
@@ -68,14 +68,14 @@ class CommitRulesTest {
     }
 
     private @Nullable ErrorCode commit(String memberId, int epoch) {
-        return reason(stage.group().judgeCommit(memberId, null, epoch, false));
+        return reason(stage.group().validateCommit(memberId, null, epoch, false));
     }
 
     private @Nullable ErrorCode fetch(@Nullable String memberId, int epoch) {
-        return reason(stage.group().judgeFetch(memberId, epoch));
+        return reason(stage.group().validateFetch(memberId, epoch));
     }
 
-    private static @Nullable ErrorCode reason(@Nullable Rejected rejected) {
+    private static @Nullable ErrorCode reason(@Nullable Rejection rejected) {
         return rejected == null ? null : rejected.reason();
     }
 }

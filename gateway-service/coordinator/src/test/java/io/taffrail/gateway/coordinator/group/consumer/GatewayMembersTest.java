@@ -2,20 +2,20 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Streams are members for as long as the gateway lives that they are streams of. */
+/** Streams remain members only while their gateway is alive. */
 class GatewayMembersTest {
 
     private final Stage stage = new Stage().topic("a", 6);
-    private final GatewayLife first = stage.gateway(1000);
-    private final GatewayLife second = stage.gateway(1001);
+    private final GatewayIncarnation first = stage.gateway(1000);
+    private final GatewayIncarnation second = stage.gateway(1001);
 
     @Test
-    void theStreamsOfAFencedGatewayGoAtOnceAndForOneRebalance() {
+    void theStreamsOfAFencedGatewayAreRemovedImmediatelyInOneRebalance() {
         Client staying = stage.client("s1").from(second.clientId()).join("a");
         Client ending = stage.client("e1").from(first.clientId()).join("a");
         stage.client("e2").from(first.clientId()).join("a");
@@ -24,13 +24,13 @@ class GatewayMembersTest {
         stage.fence(first);
 
         assertThat(stage.group().epoch()).isEqualTo(epoch + 1);
-        assertThat(ending.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(ending.rejectedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         staying.beat();
         assertThat(stage.named(staying.owned())).isEqualTo("a[0,1,2,3,4,5]");
     }
 
     @Test
-    void aGatewayThatIsUnregisteredKeepsNoneEither() {
+    void theStreamsOfAnUnregisteredGatewayAreRemoved() {
         stage.client("e1").from(first.clientId()).join("a");
 
         stage.unregister(first);
@@ -39,7 +39,7 @@ class GatewayMembersTest {
     }
 
     @Test
-    void otherClientsStayAlsoUnderNamesThatLookAlike() {
+    void otherClientsWithSimilarIdsStay() {
         List<String> others = List.of("gateway-1000", "gateway-1000@x", "my-gateway-1000@1", "");
         others.forEach(client -> stage.client("of " + client).from(client).join("a"));
 
@@ -50,9 +50,9 @@ class GatewayMembersTest {
     }
 
     @Test
-    void theNextLifesStreamsStayAlsoWhenTheyJoinBeforeItIsKnown() {
+    void theNextIncarnationsStreamsStayEvenIfTheyJoinBeforeItIsKnown() {
         stage.client("old").from(first.clientId()).join("a");
-        var next = new GatewayLife(1000, stage.nextIndex() + 1);
+        var next = new GatewayIncarnation(1000, stage.nextIndex() + 1);
         stage.client("new").from(next.clientId()).join("a");
 
         stage.fence(first);
@@ -64,20 +64,20 @@ class GatewayMembersTest {
     }
 
     @Test
-    void aStreamThatAsksAfterItsGatewayDiedIsNotLetIn() {
+    void aStreamThatJoinsAfterItsGatewayDiedIsRejected() {
         stage.fence(first);
 
         Client late = stage.client("late").from(first.clientId());
 
-        assertThat(late.refusedJoin("a")).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(late.rejectedJoin("a")).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         assertThat(stage.hasGroup()).isFalse();
     }
 
     @Test
-    void aGatewayThatWasFencedByMistakeBringsItsStreamsBack() {
+    void theStreamsOfAWronglyFencedGatewayRejoin() {
         Client stream = stage.client("s1").from(first.clientId()).join("a");
         stage.fence(first);
-        assertThat(stream.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(stream.rejectedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
 
         stage.unfence(first);
         stream.join("a");
@@ -86,7 +86,7 @@ class GatewayMembersTest {
     }
 
     @Test
-    void whoTakesTheShardOverFromTheDeadGatewayLetsItsStreamsGo() {
+    void theSuccessorOfADeadGatewayRemovesItsStreams() {
         stage.client("e1").from(first.clientId()).join("a");
         Client staying = stage.client("s1").from(second.clientId()).join("a");
 

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Whoever loads the log knows what its writer knew. */
+/** Loading the log restores the state of the coordinator that wrote it. */
 class LoadingTest {
 
     private final Stage stage = new Stage().topic("a", 6).topic("b", 3);
 
     @Test
-    void aGroupInTheMiddleOfARebalanceGoesOnAfterALoad() {
+    void aRebalanceContinuesAfterALoad() {
         Client first = stage.client("m1").join("a");
         Client second = stage.client("m2").join("a");
         first.beat();
@@ -35,7 +35,7 @@ class LoadingTest {
     }
 
     @Test
-    void aGroupKnowsSinceWhenItIsEmpty() {
+    void theTimeAGroupBecameEmptyIsLoaded() {
         Client member = stage.client("m1").join("a");
         long joinedMs = stage.group().emptySinceMs();
         stage.shard.advance(30_000);
@@ -48,7 +48,7 @@ class LoadingTest {
     }
 
     @Test
-    void membersHaveAWholeSessionAgainAfterALoad() {
+    void membersGetAFullSessionAfterALoad() {
         Client member = stage.client("m1").join("a");
         stage.shard.advance(44_000);
         stage.shard.reload();
@@ -58,11 +58,11 @@ class LoadingTest {
         stage.shard.reload();
         stage.shard.advance(45_000);
 
-        assertThat(member.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(member.rejectedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void whoWasRevokingMustStillDoSoAfterALoad() {
+    void aRevokingMemberMustStillRevokeAfterALoad() {
         Client first = stage.client("m1").revokingWithin(10_000).join("a");
         stage.client("m2").join("a");
         first.stubbornBeat();
@@ -70,11 +70,11 @@ class LoadingTest {
         stage.shard.reload();
         stage.shard.advance(10_000);
 
-        assertThat(first.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(first.rejectedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void aTopicThatGrewWhileTheShardMovedIsNoticed() {
+    void partitionsAddedDuringATakeoverAreDetected() {
         Client member = stage.client("m1").join("a");
         stage.shard.reload();
         member.beat();
@@ -88,7 +88,7 @@ class LoadingTest {
     }
 
     @Test
-    void anErasedGroupIsGoneForWhoeverLoads() {
+    void aDeletedGroupStaysDeletedAfterALoad() {
         stage.client("m1").joinRegex("a|b").leave();
         stage.shard.ask(new DescribeConsumerGroup(Stage.GROUP)).value();
 
@@ -101,13 +101,13 @@ class LoadingTest {
     }
 
     @Test
-    void aCompactedLogTellsTheSame() {
+    void aCompactedLogLoadsTheSameState() {
         Client first = stage.client("m1").join("a");
         Client second = stage.client("m2").named("i2").join("a");
         first.beat();
         first.beat();
         second.beat();
-        // Its subscription now stands behind its assignment.
+        // Its subscription now follows its assignment in the log.
         first.resubscribe("a", "b");
         stage.client("m3").joinRegex("b").leave();
         first.beat();

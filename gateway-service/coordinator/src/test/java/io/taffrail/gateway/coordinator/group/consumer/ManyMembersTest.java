@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a group of a thousand costs, counted in entries of the log. */
+/** The cost of a group with a thousand members, in log entries. */
 class ManyMembersTest {
 
     private static final int MEMBERS = 1_000;
@@ -35,13 +35,14 @@ class ManyMembersTest {
 
         assertThat(clients).allSatisfy(c -> assertThat(c.owned().size()).isEqualTo(1));
         assertThat(count(TargetEpoch.class)).as("settling computes nothing").isEqualTo(MEMBERS);
-        // Each join moves no more than the newcomer's share, and who loses or gains is written.
+        // Each join moves at most the new member's share, and only the affected members are
+        // written.
         assertThat(stage.shard.log().size()).isLessThan(20 * MEMBERS);
         assertThat(took).isLessThan(Duration.ofSeconds(30));
     }
 
     @Test
-    void whoLeavesTogetherCostsOneTarget() {
+    void membersThatLeaveTogetherCostOneTargetAssignment() {
         for (int i = 0; i < 100; i++) {
             clients.add(stage.client("m" + i).join("a"));
         }
@@ -54,7 +55,7 @@ class ManyMembersTest {
     }
 
     @Test
-    void aHeartbeatThatSaysNothingWritesNothing() {
+    void aHeartbeatWithoutChangesWritesNothing() {
         Client only = stage.client("m").join("a");
         int entries = stage.shard.log().size();
         for (int i = 0; i < 100; i++) {

@@ -15,43 +15,44 @@ class MembershipRulesTest {
     private final Stage stage = new Stage().topic("a", 6);
 
     @Test
-    void onlyAJoinMakesAGroup() {
-        assertThat(stage.client("m1").refusedBeat(5, null)).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+    void onlyAJoinCreatesAGroup() {
+        assertThat(stage.client("m1").rejectedBeat(5, null))
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(stage.hasGroup()).isFalse();
     }
 
     @Test
-    void aMemberThatNobodyKnowsIsSentAway() {
+    void anUnknownMemberIsRejected() {
         stage.client("m1").join("a");
 
-        assertThat(stage.client("m2").refusedBeat(2, null)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(stage.client("m2").rejectedBeat(2, null)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void anEpochThatWasNeverGivenIsFenced() {
+    void anEpochThatWasNeverIssuedIsFenced() {
         Client member = stage.client("m1").join("a");
 
-        assertThat(member.refusedBeat(3, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
-        assertThat(member.refusedBeat(1, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
+        assertThat(member.rejectedBeat(3, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
+        assertThat(member.rejectedBeat(1, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
     }
 
     @Test
-    void theEpochBeforeIsGoodForWhoOwnsNoMoreThanItWasGiven() {
+    void thePreviousEpochIsAcceptedIfTheMemberOwnsOnlyAssignedPartitions() {
         Client first = stage.client("m1").join("a");
         stage.client("m2").join("a");
         first.beat();
         first.beat();
         assertThat(first.epoch()).isEqualTo(3);
 
-        // The answer with epoch 3 was lost.
+        // The response with epoch 3 was lost.
         assertThat(first.beat(2, stage.of("a", 0, 1)).memberEpoch()).isEqualTo(3);
-        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
-        assertThat(first.refusedBeat(2, stage.of("a", 0, 5)))
+        assertThat(first.rejectedBeat(2, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
+        assertThat(first.rejectedBeat(2, stage.of("a", 0, 5)))
                 .isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
     }
 
     @Test
-    void whoJoinsAgainIsToldAllItHas() {
+    void aMemberThatRejoinsGetsItsFullAssignment() {
         Client first = stage.client("m1").join("a");
         first.join("a");
 
@@ -60,7 +61,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void whoJoinsAgainWhileRevokingHasGivenUp() {
+    void rejoiningCompletesAPendingRevocation() {
         Client first = stage.client("m1").join("a");
         stage.client("m2").join("a");
         first.stubbornBeat();
@@ -72,25 +73,25 @@ class MembershipRulesTest {
     }
 
     @Test
-    void aFullHeartbeatIsAnsweredInFull() {
+    void aFullHeartbeatGetsAFullResponse() {
         Client member = stage.client("m1").join("a");
 
         assertThat(member.beat().assignment()).isNull();
-        HeartbeatAnswer answer =
+        ConsumerHeartbeatResult response =
                 stage.ask(heartbeat("m1", 2, 30_000, List.of("a"), stage.of("a", 0, 1, 2, 3, 4, 5)))
                         .value();
-        assertThat(answer.assignment()).isEqualTo(stage.of("a", 0, 1, 2, 3, 4, 5));
+        assertThat(response.assignment()).isEqualTo(stage.of("a", 0, 1, 2, 3, 4, 5));
     }
 
     @Test
-    void theIntervalIsTold() {
+    void theResponseHasTheHeartbeatInterval() {
         assertThat(stage.ask(heartbeat("m1", 0, 1000, List.of("a"), PartitionSet.EMPTY)).value())
-                .extracting(HeartbeatAnswer::heartbeatIntervalMs)
+                .extracting(ConsumerHeartbeatResult::heartbeatIntervalMs)
                 .isEqualTo(GroupSettings.DEFAULT.consumerHeartbeatIntervalMs());
     }
 
     @Test
-    void aMemberIdIsMadeForWhoHasNone() {
+    void aMemberIdIsGeneratedIfTheRequestHasNone() {
         Heartbeat nameless =
                 new Heartbeat(
                         Stage.GROUP,
@@ -107,27 +108,27 @@ class MembershipRulesTest {
                         "/127.0.0.1",
                         false);
 
-        HeartbeatAnswer answer = stage.ask(nameless).value();
+        ConsumerHeartbeatResult response = stage.ask(nameless).value();
 
-        assertThat(answer.memberId()).hasSize(22);
-        assertThat(stage.group().member(answer.memberId())).isNotNull();
+        assertThat(response.memberId()).hasSize(22);
+        assertThat(stage.group().member(response.memberId())).isNotNull();
     }
 
     @Test
-    void whoeverIsSilentForTheSessionTimeoutIsRemoved() {
+    void aMemberIsRemovedAfterItsSessionTimeout() {
         Client first = stage.client("m1").join("a");
         Client second = stage.client("m2").join("a");
         stage.shard.advance(30_000);
         second.beat();
         stage.shard.advance(15_000);
 
-        assertThat(first.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(first.rejectedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         second.beat();
         assertThat(second.owned().size()).isEqualTo(6);
     }
 
     @Test
-    void aRevocationInTimeSavesTheMember() {
+    void aMemberThatRevokesInTimeStays() {
         Client first = stage.client("m1").revokingWithin(1_000).join("a");
         stage.client("m2").join("a");
         first.beat();
@@ -139,13 +140,14 @@ class MembershipRulesTest {
     }
 
     @Test
-    void aGroupTakesNoMoreMembersThanItMay() {
+    void aFullGroupRejectsNewMembers() {
         GroupSettings all = GroupSettings.DEFAULT;
         var small = new Stage(withMaxSize(all, 2)).topic("a", 6);
         Client first = small.client("m1").join("a");
         small.client("m2").named("i2").join("a").leaveForAWhile();
 
-        assertThat(small.client("m3").refusedJoin("a")).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
+        assertThat(small.client("m3").rejectedJoin("a"))
+                .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
         first.join("a");
         small.client("m2b").named("i2").join("a");
     }
@@ -175,12 +177,12 @@ class MembershipRulesTest {
 
         stage.client("m3").voting("range").join("a");
         assertThat(stage.describe().assignor()).isEqualTo("range");
-        assertThat(stage.client("m4").voting("foo").refusedJoin("a"))
+        assertThat(stage.client("m4").voting("foo").rejectedJoin("a"))
                 .isEqualTo(ErrorCode.UNSUPPORTED_ASSIGNOR);
     }
 
     @Test
-    void whoWantsSomethingElseMovesTheEpoch() {
+    void aSubscriptionChangeIncrementsTheGroupEpoch() {
         Client first = stage.topic("b", 2).client("m1").join("a");
         first.resubscribe("b");
         first.beat();
@@ -190,7 +192,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void whoWantsNothingIsAMemberAllTheSame() {
+    void aMemberMayHaveAnEmptySubscription() {
         Client first = stage.client("m1").join();
 
         assertThat(stage.line()).isEqualTo("Stable 2: m1@2 STABLE nothing");
@@ -198,33 +200,33 @@ class MembershipRulesTest {
     }
 
     @Test
-    void anEmptyRequestIsRefusedInKafkasWords() {
-        refuses(
+    void anEmptyRequestIsRejectedWithKafkasMessage() {
+        rejects(
                 heartbeat("", 0, 1000, List.of("a"), PartitionSet.EMPTY),
                 "MemberId can't be empty.");
-        refuses(
+        rejects(
                 heartbeat("  ", 0, 1000, List.of("a"), PartitionSet.EMPTY),
                 "MemberId can't be empty.");
-        refuses(
+        rejects(
                 heartbeat("m", 0, -1, List.of("a"), PartitionSet.EMPTY),
                 "RebalanceTimeoutMs must be provided in first request.");
-        refuses(
+        rejects(
                 heartbeat("m", 0, 1000, List.of("a"), null),
                 "TopicPartitions must be empty when (re-)joining.");
-        refuses(
+        rejects(
                 heartbeat("m", 0, 1000, List.of("a"), stage.of("a", 0)),
                 "TopicPartitions must be empty when (re-)joining.");
-        refuses(
+        rejects(
                 heartbeat("m", 0, 1000, null, PartitionSet.EMPTY),
                 "Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when"
                         + " (re-)joining.");
-        refuses(heartbeat("m", -3, -1, null, null), "MemberEpoch is invalid.");
-        refuses(heartbeat("m", -2, -1, null, null), "InstanceId can't be null.");
+        rejects(heartbeat("m", -3, -1, null, null), "MemberEpoch is invalid.");
+        rejects(heartbeat("m", -2, -1, null, null), "InstanceId can't be null.");
         assertThat(stage.hasGroup()).isFalse();
     }
 
-    private static void refuses(Heartbeat heartbeat, String why) {
-        assertThat(HeartbeatChecks.objection(heartbeat, Assignor.ALL))
+    private static void rejects(Heartbeat heartbeat, String why) {
+        assertThat(HeartbeatChecks.validate(heartbeat, Assignor.ALL))
                 .satisfies(rejected -> {
                     assertThat(rejected.reason()).isEqualTo(ErrorCode.INVALID_REQUEST);
                     assertThat(rejected.message()).isEqualTo(why);

@@ -12,14 +12,14 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members come, go, fall silent and change their minds, from a seed. */
+/** Members randomly join, leave, stop responding and change their subscriptions, from a seed. */
 class RandomGroupTest {
 
     private static final List<String> TOPICS = List.of("a", "b", "c", "d");
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-    void noPartitionHasTwoReadersAndEveryRebalanceEnds(long seed) {
+    void noPartitionHasTwoOwnersAndEveryRebalanceEnds(long seed) {
         var stage = new Stage().topic("a", 6).topic("b", 4).topic("c", 1);
         Random random = new Random(seed);
         Map<String, Client> clients = new HashMap<>();
@@ -52,7 +52,7 @@ class RandomGroupTest {
                 }
                 case 4 -> {
                     if (some != null) {
-                        // It crashed, and starts again under its id.
+                        // It crashed, and restarts with the same member id.
                         some.join(wish(random));
                     }
                 }
@@ -100,7 +100,7 @@ class RandomGroupTest {
         return all.isEmpty() ? null : all.get(random.nextInt(all.size()));
     }
 
-    /** One is not heard of for longer than its session, all others are. */
+    /** One member misses heartbeats for longer than its session, while all others continue. */
     private static void silence(Stage stage, Map<String, Client> clients, Client silent) {
         clients.remove(silent.id());
         for (int second = 0; second < 46; second++) {
@@ -109,7 +109,7 @@ class RandomGroupTest {
         }
     }
 
-    /** What clients believe, since that is what they read. */
+    /** Checks the clients' view of their assignments, because that is what they read. */
     private static void checkReaders(long seed, int step, Map<String, Client> clients) {
         Map<UUID, Map<Integer, String>> readers = new HashMap<>();
         clients.forEach((id, client) -> {
@@ -125,7 +125,7 @@ class RandomGroupTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 6, 12})
-    void sixPartitionsAreSharedEvenlyWhenAllIsDone(int members) {
+    void sixPartitionsEndUpEvenlyShared(int members) {
         var stage = new Stage().topic("a", 6);
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < members; i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.kernel.fault.ErrorCode;
 import org.junit.jupiter.api.Test;
 
-/** Whole rebalances, line by line; the first as a stock Kafka 4.3.1 goes through it. */
+/** Complete rebalances, step by step. The first matches a stock Kafka 4.3.1. */
 class RebalanceTranscriptTest {
 
     private final Stage stage = new Stage().topic("a", 6);
@@ -15,7 +15,7 @@ class RebalanceTranscriptTest {
     }
 
     @Test
-    void aSecondMemberGetsItsHalfOnceTheFirstHasGivenItUp() {
+    void aSecondMemberGetsItsHalfOnceTheFirstHasRevokedIt() {
         Client first = stage.client("m1").join("a");
         shows("Stable 2: m1@2 STABLE a[0,1,2,3,4,5]");
 
@@ -57,7 +57,7 @@ class RebalanceTranscriptTest {
         shows("Assigning 4: m2@3 UNRELEASED_PARTITIONS nothing");
         second.beat();
         shows("Stable 4: m2@4 STABLE a[0,1,2,3,4,5]");
-        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(first.rejectedBeat(2, null)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     private static Heartbeat heartbeatOf(String memberId, int epoch) {
@@ -78,7 +78,7 @@ class RebalanceTranscriptTest {
     }
 
     @Test
-    void aTopicThatGrowsIsSharedAnew() {
+    void addedPartitionsAreAssigned() {
         Client first = stage.client("m1").join("a");
         Client second = stage.client("m2").join("a");
         first.beat();
@@ -93,7 +93,7 @@ class RebalanceTranscriptTest {
     }
 
     @Test
-    void aTopicThatIsDeletedIsGivenUpAndOneThatIsCreatedIsTaken() {
+    void aDeletedTopicIsRevokedAndACreatedOneIsAssigned() {
         Client only = stage.client("m1").join("a", "b");
         shows("Stable 2: m1@2 STABLE a[0,1,2,3,4,5]");
 
@@ -108,7 +108,7 @@ class RebalanceTranscriptTest {
     }
 
     @Test
-    void aTopicThatIsCreatedAnewUnderItsNameIsAnotherOne() {
+    void aRecreatedTopicIsADifferentTopic() {
         Client only = stage.client("m1").join("a");
         stage.delete("a");
         stage.topic("a", 1);
@@ -121,7 +121,7 @@ class RebalanceTranscriptTest {
     }
 
     @Test
-    void aTopicThatNobodyWantsChangesNothing() {
+    void aTopicWithoutSubscribersChangesNothing() {
         Client only = stage.client("m1").join("a");
         int entries = stage.shard.log().size();
 
@@ -132,7 +132,7 @@ class RebalanceTranscriptTest {
     }
 
     @Test
-    void aMemberMovesTwoTargetsOnWhileItRevokes() {
+    void theTargetAssignmentAdvancesTwiceWhileAMemberRevokes() {
         Client first = stage.client("m1").join("a");
         stage.client("m2").join("a");
         first.beat();
@@ -153,13 +153,13 @@ class RebalanceTranscriptTest {
     }
 
     @Test
-    void theLastOneWhoLeavesLeavesAnEmptyGroup() {
+    void theGroupIsEmptyAfterItsLastMemberLeaves() {
         Client only = stage.client("m1").join("a");
 
         only.leave();
 
         shows("Empty 3: ");
-        assertThat(only.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(only.rejectedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         stage.client("m2").join("a");
         shows("Stable 4: m2@4 STABLE a[0,1,2,3,4,5]");
     }

@@ -16,7 +16,7 @@ class RegexSubscriptionTest {
             new Stage().topic("orders-eu", 2).topic("orders-us", 1).topic("x", 1);
 
     @Test
-    void aMemberReadsEveryTopicThatItsExpressionMatchesAsAWhole() {
+    void aMemberReadsEveryTopicThatItsExpressionFullyMatches() {
         Client member = stage.client("m1").joinRegex("orders-.*");
 
         assertThat(stage.named(member.owned())).isEqualTo("orders-eu[0,1] orders-us[0]");
@@ -24,7 +24,7 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void anExpressionStandsForNoTopicThatItsMemberMayNotKnowOf() {
+    void anExpressionMatchesNoTopicThatItsMemberMayNotDescribe() {
         Client member = stage.client("m1").seeing("orders-us", "orders-jp").joinRegex("orders-.*");
         assertThat(stage.named(member.owned())).isEqualTo("orders-us[0]");
 
@@ -35,7 +35,7 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void aTopicThatComesLaterIsReadToo() {
+    void aTopicThatIsCreatedLaterIsMatched() {
         Client member = stage.client("m1").joinRegex("orders-.*");
         stage.topic("orders-jp", 1).topic("y", 1);
 
@@ -47,7 +47,7 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void oneOfTwoThatAreSwappedIsNoticed() {
+    void replacingOneMatchingTopicWithAnotherIsDetected() {
         Client member = stage.client("m1").joinRegex("orders-.*");
         stage.delete("orders-us");
         stage.topic("orders-zz", 1);
@@ -67,7 +67,7 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void theLastMemberTakesItsExpressionAlong() {
+    void anExpressionIsRemovedWithItsLastMember() {
         Client first = stage.client("m1").joinRegex("orders-.*");
         Client second = stage.client("m2").joinRegex("orders-.*");
         first.leave();
@@ -80,7 +80,7 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void namesAndAnExpressionAddUp() {
+    void namesAndAnExpressionAreCombined() {
         Client member = stage.client("m1").join("x");
         member.joinRegex("orders-us");
 
@@ -88,7 +88,7 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void afterLoadingWhatChangedInBetweenIsNoticed() {
+    void changesDuringATakeoverAreDetectedAfterLoading() {
         Client member = stage.client("m1").joinRegex("orders-.*");
         stage.topic("orders-jp", 1);
         stage.shard.reload();
@@ -103,8 +103,8 @@ class RegexSubscriptionTest {
             strings = {
                 "a(", "[a", "*a", "(?!a).*", "(?=a)", "(?<=a)b", "(?>a)", "(a)\\1", "a*+", "a++"
             })
-    void whatRe2DoesNotTakeIsRefused(String regex) {
-        assertThat(stage.client("m1").refusedRegex(regex))
+    void anInvalidRe2ExpressionIsRejected(String regex) {
+        assertThat(stage.client("m1").rejectedRegex(regex))
                 .isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION);
         assertThat(stage.hasGroup()).isFalse();
     }
@@ -118,13 +118,13 @@ class RegexSubscriptionTest {
                 "\\Qorders\\E-eu",
                 "(?i)ORDERS-eu"
             })
-    void whatRe2TakesIsTaken(String regex) {
+    void aValidRe2ExpressionIsAccepted(String regex) {
         assertThat(stage.named(stage.client("m1").joinRegex(regex).owned()))
                 .isEqualTo("orders-eu[0,1]");
     }
 
     @Test
-    void anExpressionThatOthersBacktrackOnIsMatchedInOneGo() throws UnusableRegex {
+    void anExpressionIsMatchedWithoutBacktracking() throws UnusableRegex {
         String name = "a".repeat(200);
 
         assertThat(TopicRegex.parse("(a*)*(a*)*(a*)*b").matching(List.of(name, name + "b")))
@@ -132,7 +132,7 @@ class RegexSubscriptionTest {
     }
 
     @Test
-    void anExpressionIsNotTooLongNorTooDeep() {
+    void anExpressionsLengthAndDepthAreLimited() {
         assertThatThrownBy(() -> TopicRegex.parse("a".repeat(5_000)))
                 .hasMessageContaining("5000 characters exceed the limit of 4096");
         assertThatThrownBy(() -> TopicRegex.parse("(".repeat(2_040) + ")".repeat(2_041)))
@@ -141,13 +141,13 @@ class RegexSubscriptionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"(.{9}){99}.{999}(.{30}){30}.{999}", "(.{1,1000}|x{1000,}|y{1000}){9}"})
-    void anExpressionDoesNotGrowWithoutABoundWhenItRepeats(String regex) {
+    void theExpansionOfRepetitionsIsLimited(String regex) {
         assertThatThrownBy(() -> TopicRegex.parse((regex + "|").repeat(30) + "a"))
                 .isInstanceOf(UnusableRegex.class);
     }
 
     @Test
-    void repetitionsAsPeopleWriteThemAreTaken() throws UnusableRegex {
+    void commonRepetitionsAreAccepted() throws UnusableRegex {
         assertThat(
                         TopicRegex.parse("[a-z]{1,249}-[0-9]{4}-[0-9]{2}-[0-9]{2}")
                                 .matching(List.of("orders-2026-12-01", "orders-2026")))

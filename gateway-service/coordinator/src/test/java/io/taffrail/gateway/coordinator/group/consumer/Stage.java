@@ -1,15 +1,15 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
 import io.taffrail.gateway.coordinator.Call;
+import io.taffrail.gateway.coordinator.CoordinatorStateMachine;
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.ShardMachine;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
@@ -30,7 +30,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** One shard with groups of this protocol alone, topics, and members that speak like clients. */
+/**
+ * A coordinator partition with only consumer protocol groups, its topics, and members that behave
+ * like clients.
+ */
 final class Stage {
 
     static final String GROUP = "g";
@@ -53,8 +56,9 @@ final class Stage {
                 });
     }
 
-    private static ShardMachine<ConsumerRequest<?>, GroupEntry> machine(ConsumerProtocol protocol) {
-        return new ShardMachine<>() {
+    private static CoordinatorStateMachine<ConsumerRequest<?>, GroupEntry> machine(
+            ConsumerProtocol protocol) {
+        return new CoordinatorStateMachine<>() {
             @Override
             public void handle(Call<? extends ConsumerRequest<?>> call, Turn<GroupEntry> turn) {
                 protocol.handle(call, turn);
@@ -97,15 +101,15 @@ final class Stage {
         change(new TopicDeleted(id(name), name));
     }
 
-    /** A gateway registers; what was registered under its id before is over. */
-    GatewayLife gateway(int nodeId) {
-        GatewayLife life = registered(nodeId);
+    /** Registers a gateway, which replaces any earlier registration with its id. */
+    GatewayIncarnation gateway(int nodeId) {
+        GatewayIncarnation life = registered(nodeId);
         unfence(life);
         return life;
     }
 
-    /** Registered, and fenced until its first heartbeat, as the controller does it. */
-    GatewayLife registered(int nodeId) {
+    /** Registers a gateway that is fenced until its first heartbeat, as the controller does. */
+    GatewayIncarnation registered(int nodeId) {
         long epoch = nextIndex();
         change(
                 new NodeRegistered(
@@ -119,28 +123,31 @@ final class Stage {
                                 true,
                                 false,
                                 List.of())));
-        return new GatewayLife(nodeId, epoch);
+        return new GatewayIncarnation(nodeId, epoch);
     }
 
-    void fence(GatewayLife life) {
+    void fence(GatewayIncarnation life) {
         change(new NodeFenced(life.nodeId(), life.epoch()));
     }
 
-    /** The gateway that owns the shard is fenced: the next owner knows, and loads the log. */
-    void fenceOwner(GatewayLife life) {
+    /**
+     * Fences the gateway that owns the coordinator partition. The next owner sees that, and loads
+     * the log.
+     */
+    void fenceOwner(GatewayIncarnation life) {
         image = image.evolve(new NodeFenced(life.nodeId(), life.epoch()), nextIndex());
         shard.reload(image);
     }
 
-    void unfence(GatewayLife life) {
+    void unfence(GatewayIncarnation life) {
         change(new NodeUnfenced(life.nodeId(), life.epoch()));
     }
 
-    void unregister(GatewayLife life) {
+    void unregister(GatewayIncarnation life) {
         change(new NodeUnregistered(life.nodeId()));
     }
 
-    /** At which the metadata's next change will be. */
+    /** The index of the next metadata change. */
     long nextIndex() {
         return image.appliedIndex() + 1;
     }
@@ -168,7 +175,7 @@ final class Stage {
         return new Client(this, memberId);
     }
 
-    Rehearsal.Asked<HeartbeatAnswer> ask(Heartbeat heartbeat) {
+    Rehearsal.Requested<ConsumerHeartbeatResult> ask(Heartbeat heartbeat) {
         return shard.ask(heartbeat);
     }
 

@@ -10,7 +10,7 @@ class StaticMembersTest {
     private final Stage stage = new Stage().topic("a", 6);
 
     @Test
-    void whoComesBackUnderItsNameFindsItsPartitions() {
+    void aMemberThatReturnsWithItsInstanceIdKeepsItsPartitions() {
         Client first = stage.client("s1").named("i1").join("a");
         first.leaveForAWhile();
         assertThat(stage.line()).isEqualTo("Reconciling 2: s1@-2 STABLE a[0,1,2,3,4,5]");
@@ -19,36 +19,36 @@ class StaticMembersTest {
 
         assertThat(stage.line()).isEqualTo("Stable 2: s1b@2 STABLE a[0,1,2,3,4,5]");
         assertThat(again.owned().size()).isEqualTo(6);
-        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
+        assertThat(first.rejectedBeat(2, null)).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
     }
 
     @Test
-    void aNameIsItsOwnersUntilItGoes() {
+    void anInstanceIdBelongsToItsMemberUntilItLeaves() {
         Client owner = stage.client("s1").named("i1").join("a");
 
-        assertThat(stage.client("s9").named("i1").refusedJoin("a"))
+        assertThat(stage.client("s9").named("i1").rejectedJoin("a"))
                 .isEqualTo(ErrorCode.UNRELEASED_INSTANCE_ID);
         // The response to its first join may have been lost.
         stage.client("s1").named("i1").join("a");
-        assertThat(stage.client("s9").named("i1").refusedBeat(2, null))
+        assertThat(stage.client("s9").named("i1").rejectedBeat(2, null))
                 .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
-        assertThat(stage.client("s9").named("i7").refusedBeat(2, null))
+        assertThat(stage.client("s9").named("i7").rejectedBeat(2, null))
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         owner.beat();
     }
 
     @Test
-    void whoIsAwayMayNotSpeakBeforeItJoins() {
+    void aTemporarilyAbsentMemberMustRejoinBeforeItSendsHeartbeats() {
         Client first = stage.client("s1").named("i1").join("a");
         first.leaveForAWhile();
 
-        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
+        assertThat(first.rejectedBeat(2, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
         first.join("a");
         assertThat(first.epoch()).isEqualTo(2);
     }
 
     @Test
-    void whoStaysAwayLosesItsPlaceWithItsSession() {
+    void anAbsentMemberIsRemovedWhenItsSessionExpires() {
         stage.client("s1").named("i1").join("a").leaveForAWhile();
         Client second = stage.client("s2").named("i2").join("a");
         stage.shard.advance(30_000);
@@ -62,7 +62,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void whoIsReplacedWhileItRevokedIsRevokingNoMore() {
+    void replacingARevokingMemberEndsItsRevocation() {
         Client first = stage.client("s1").named("i1").join("a");
         Client second = stage.client("s2").named("i2").join("a");
         first.stubbornBeat();
@@ -80,7 +80,7 @@ class StaticMembersTest {
     }
 
     @Test
-    void aStaticMemberCanLeaveForGood() {
+    void aStaticMemberCanLeavePermanently() {
         Client first = stage.client("s1").named("i1").join("a");
         first.leave();
 

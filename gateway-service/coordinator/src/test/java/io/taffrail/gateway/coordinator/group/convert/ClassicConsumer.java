@@ -1,19 +1,19 @@
 package io.taffrail.gateway.coordinator.group.convert;
 
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.ComeAgain;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Joined;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Participant;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.MemberIdRequired;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Participant;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
-import io.taffrail.gateway.coordinator.group.classic.SyncAnswer;
-import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.coordinator.group.classic.SyncResult;
+import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,8 +29,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer of the classic protocol as clients behave, for one topic: it joins again when it is
- * told to, gives up all (eager) or what it lost (cooperative), and assigns when it leads.
+ * A classic protocol consumer of one topic. It rejoins on request, revokes all partitions (eager)
+ * or those that it lost (cooperative), and assigns when it is the leader.
  */
 final class ClassicConsumer {
 
@@ -43,10 +43,10 @@ final class ClassicConsumer {
     int generation = -1;
     int sessionTimeoutMs = 10_000;
     final TreeSet<Integer> owned = new TreeSet<>();
-    @Nullable Asked<JoinAnswer> joining;
-    private @Nullable Asked<SyncAnswer> syncing;
+    @Nullable Requested<JoinResult> joining;
+    private @Nullable Requested<SyncResult> syncing;
     private boolean hasStarted;
-    final List<ErrorCode> refusals = new ArrayList<>();
+    final List<ErrorCode> rejections = new ArrayList<>();
 
     ClassicConsumer(MixedGroup group, String name, boolean isCooperative) {
         this.group = group;
@@ -128,7 +128,9 @@ final class ClassicConsumer {
                 Map.of());
     }
 
-    /** What it syncs as the leader of the next generation, in which everybody gets nothing. */
+    /**
+     * Its SyncGroup request as the leader of the next generation, with empty assignments for all.
+     */
     Sync syncOf(List<String> others) {
         Map<String, OpaqueBytes> nothing = new HashMap<>();
         OpaqueBytes empty =
@@ -155,16 +157,16 @@ final class ClassicConsumer {
         owned.clear();
     }
 
-    /** Carries on as far as there are answers. */
+    /** Proceeds until a response is pending. */
     void go() {
-        Asked<JoinAnswer> join = joining;
+        Requested<JoinResult> join = joining;
         if (join != null && !join.isOpen()) {
             joining = null;
             took(
                     join,
                     () -> {
                         switch (join.value()) {
-                            case ComeAgain again -> {
+                            case MemberIdRequired again -> {
                                 memberId = again.memberId();
                                 join();
                             }
@@ -172,25 +174,25 @@ final class ClassicConsumer {
                         }
                     });
         }
-        Asked<SyncAnswer> sync = syncing;
+        Requested<SyncResult> sync = syncing;
         if (sync != null && !sync.isOpen()) {
             syncing = null;
             took(sync, () -> onAssigned(sync.value().assignment()));
         }
     }
 
-    private <R> void took(Asked<R> asked, Runnable onGiven) {
-        if (asked.future().join() instanceof Answer.Given<R>) {
+    private <R> void took(Requested<R> requested, Runnable onGiven) {
+        if (requested.future().join() instanceof CallResult.Success<R>) {
             onGiven.run();
             return;
         }
-        ErrorCode refusal = asked.refusal();
-        refusals.add(refusal);
-        switch (refusal) {
+        ErrorCode rejection = requested.rejection();
+        rejections.add(rejection);
+        switch (rejection) {
             case REBALANCE_IN_PROGRESS -> rejoin();
             case ILLEGAL_GENERATION -> lose(memberId);
             case UNKNOWN_MEMBER_ID -> lose("");
-            default -> throw new AssertionError(name + " is refused: " + asked.future().join());
+            default -> throw new AssertionError(name + " is refused: " + requested.future().join());
         }
     }
 
@@ -224,7 +226,10 @@ final class ClassicConsumer {
         go();
     }
 
-    /** Evenly, in the order of the ids; cooperative leaders leave out what others still read. */
+    /**
+     * Assigns evenly, in member id order. Cooperative leaders omit partitions that others still
+     * own.
+     */
     private Map<String, OpaqueBytes> assign(List<Participant> members) {
         Map<String, List<TopicPartition>> given = new HashMap<>();
         List<String> ids = members.stream().map(Participant::memberId).sorted().toList();

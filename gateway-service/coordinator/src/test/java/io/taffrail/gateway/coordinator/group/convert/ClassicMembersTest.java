@@ -8,8 +8,8 @@ import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Describe;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.ComeAgain;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.MemberIdRequired;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Members of the classic protocol in a group that assigns on the coordinator. */
+/** Classic protocol members in a group with server-side assignment. */
 class ClassicMembersTest {
 
     private final MixedGroup group = new MixedGroup();
@@ -32,11 +32,11 @@ class ClassicMembersTest {
     }
 
     @Test
-    void aNewcomerIsGivenItsIdFirstAndThenAtOnceItsGeneration() {
+    void aNewMemberGetsItsIdAndThenImmediatelyItsGeneration() {
         modern.join();
 
         var id = group.ask(classic.request()).value();
-        assertThat(id).isInstanceOf(ComeAgain.class);
+        assertThat(id).isInstanceOf(MemberIdRequired.class);
         classic.memberId = id.memberId();
         var joined = (Joined) group.ask(classic.request()).value();
 
@@ -47,16 +47,16 @@ class ClassicMembersTest {
     }
 
     @Test
-    void aGroupWhoseProtocolsAreNotSharedIsNotJoined() {
+    void aMemberWithoutACommonProtocolIsRejected() {
         bothAreIn();
         Join usual = classic.request();
         OpaqueBytes metadata = usual.protocols().getFirst().metadata();
 
-        assertThat(group.ask(offering("consumer", "sticky", metadata)).refusal())
+        assertThat(group.ask(offering("consumer", "sticky", metadata)).rejection())
                 .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
-        assertThat(group.ask(offering("connect", "range", metadata)).refusal())
+        assertThat(group.ask(offering("connect", "range", metadata)).rejection())
                 .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
-        assertThat(group.ask(offering("consumer", "range", OpaqueBytes.EMPTY)).refusal())
+        assertThat(group.ask(offering("consumer", "range", OpaqueBytes.EMPTY)).rejection())
                 .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
 
@@ -68,12 +68,12 @@ class ClassicMembersTest {
         int maxMs = GroupSettings.DEFAULT.maxSessionTimeoutMs();
 
         for (int timeoutMs : List.of(minMs - 1, maxMs + 1)) {
-            assertThat(group.ask(offering("consumer", "range", metadata, timeoutMs)).refusal())
+            assertThat(group.ask(offering("consumer", "range", metadata, timeoutMs)).rejection())
                     .isEqualTo(ErrorCode.INVALID_SESSION_TIMEOUT);
         }
         for (int timeoutMs : List.of(minMs, maxMs)) {
             assertThat(group.ask(offering("consumer", "range", metadata, timeoutMs)).value())
-                    .isInstanceOf(ComeAgain.class);
+                    .isInstanceOf(MemberIdRequired.class);
         }
     }
 
@@ -98,28 +98,28 @@ class ClassicMembersTest {
     }
 
     @Test
-    void aPolicyThatAllowsNothingKeepsClassicMembersOut() {
+    void aDisabledMigrationPolicyRejectsClassicMembers() {
         modern.join();
 
         group.under(MigrationPolicy.DISABLED);
-        assertThat(group.ask(classic.request()).refusal())
+        assertThat(group.ask(classic.request()).rejection())
                 .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
 
         group.under(MigrationPolicy.UPGRADE);
-        assertThat(group.ask(classic.request()).value()).isInstanceOf(ComeAgain.class);
+        assertThat(group.ask(classic.request()).value()).isInstanceOf(MemberIdRequired.class);
     }
 
     @Test
-    void thereIsNoRoomBeyondTheMaximum() {
+    void aFullGroupRejectsNewMembers() {
         modern.join();
         group.under(MigrationPolicy.BIDIRECTIONAL, 9, 1);
 
-        assertThat(group.ask(classic.request()).refusal())
+        assertThat(group.ask(classic.request()).rejection())
                 .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
     }
 
     @Test
-    void whoIsSilentForItsOwnSessionTimeoutIsGone() {
+    void aMemberIsRemovedAfterItsOwnSessionTimeout() {
         bothAreIn();
         group.forget(classic);
         group.shard.advance(9_999);
@@ -129,14 +129,14 @@ class ClassicMembersTest {
         group.shard.advance(1);
 
         assertThat(group.describe().members()).hasSize(1);
-        assertThat(group.ask(classic.beatRequest()).refusal())
+        assertThat(group.ask(classic.beatRequest()).rejection())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         group.settle();
         assertThat(modern.owned.size()).isEqualTo(6);
     }
 
     @Test
-    void itsSessionIsItsOwnAlsoAfterATakeover() {
+    void aMembersSessionTimeoutSurvivesATakeover() {
         bothAreIn();
 
         group.shard.reload();
@@ -146,22 +146,22 @@ class ClassicMembersTest {
     }
 
     @Test
-    void whoIsToldToRejoinAndDoesNotIsGoneAfterItsRebalanceTimeout() {
+    void aMemberThatDoesNotRejoinIsRemovedAfterItsRebalanceTimeout() {
         bothAreIn();
         group.modern("m2").join();
 
         for (int s = 0; s < 6; s++) {
-            assertThat(group.ask(classic.beatRequest()).refusal())
+            assertThat(group.ask(classic.beatRequest()).rejection())
                     .isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
             group.shard.advance(5_000);
         }
 
-        assertThat(group.ask(classic.beatRequest()).refusal())
+        assertThat(group.ask(classic.beatRequest()).rejection())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void whoJoinsAndDoesNotSyncIsGoneAfterItsRebalanceTimeout() {
+    void aMemberThatDoesNotSyncIsRemovedAfterItsRebalanceTimeout() {
         bothAreIn();
         group.ask(classic.request()).value();
 
@@ -170,20 +170,20 @@ class ClassicMembersTest {
             group.shard.advance(5_000);
         }
 
-        assertThat(group.ask(classic.beatRequest()).refusal())
+        assertThat(group.ask(classic.beatRequest()).rejection())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void aSyncOfAnotherGenerationOrProtocolIsRefused() {
+    void aSyncOfAnotherGenerationOrProtocolIsRejected() {
         bothAreIn();
         Sync usual = classic.syncRequest();
         assertThat(group.ask(usual).value().protocolName()).isEqualTo("range");
 
         classic.generation++;
-        assertThat(group.ask(classic.syncRequest()).refusal())
+        assertThat(group.ask(classic.syncRequest()).rejection())
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
-        assertThat(group.ask(classic.beatRequest()).refusal())
+        assertThat(group.ask(classic.beatRequest()).rejection())
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(
                         group.ask(
@@ -195,26 +195,28 @@ class ClassicMembersTest {
                                                 "consumer",
                                                 "sticky",
                                                 usual.assignments()))
-                                .refusal())
+                                .rejection())
                 .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         group.modern("m2").join();
-        assertThat(group.ask(usual).refusal()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
+        assertThat(group.ask(usual).rejection()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
     }
 
     @Test
-    void aMemberOfTheOtherProtocolNeitherSyncsNorBeats() {
+    void aConsumerProtocolMemberCannotSendClassicSyncsOrHeartbeats() {
         bothAreIn();
         classic.memberId = modern.name;
 
-        assertThat(group.ask(classic.beatRequest()).refusal())
+        assertThat(group.ask(classic.beatRequest()).rejection())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
-        assertThat(group.ask(classic.syncRequest()).refusal())
+        assertThat(group.ask(classic.syncRequest()).rejection())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
-    /** It would be given a new epoch, and with it commit for what another one reads by now. */
+    /**
+     * Otherwise it would get a new epoch, and could commit partitions that another member now owns.
+     */
     @Test
-    void whoWasThrownOutAndSaysThatItStillReadsIsToldSo() {
+    void aRemovedMemberThatStillClaimsPartitionsIsRejected() {
         modern.join();
         ClassicConsumer cooperative = group.cooperative("d");
         cooperative.join();
@@ -223,7 +225,7 @@ class ClassicMembersTest {
         modern.beat();
 
         assertThat(cooperative.owned).isNotEmpty();
-        assertThat(group.ask(cooperative.request()).refusal())
+        assertThat(group.ask(cooperative.request()).rejection())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
 
         cooperative.owned.clear();
@@ -231,7 +233,7 @@ class ClassicMembersTest {
     }
 
     @Test
-    void anAdminSendsMembersOfBothProtocolsAway() {
+    void anAdminRemovesMembersOfBothProtocols() {
         modern.named("i1").join();
         classic.named("i2").join();
         group.settle();
@@ -246,16 +248,16 @@ class ClassicMembersTest {
                                                 new LeavingMember("", "i3", null))))
                         .value();
 
-        assertThat(left.get(0).refused()).isNull();
-        assertThat(left.get(1).refused()).isNull();
-        assertThat(Objects.requireNonNull(left.get(2).refused()).reason())
+        assertThat(left.get(0).error()).isNull();
+        assertThat(left.get(1).error()).isNull();
+        assertThat(Objects.requireNonNull(left.get(2).error()).reason())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(group.describe().members()).isEmpty();
         group.assertLoadsAlike();
     }
 
     @Test
-    void aTopicThatGrowsReachesClassicMembersToo() {
+    void addedPartitionsAreAssignedToClassicMembers() {
         bothAreIn();
 
         group.grow(8);
@@ -266,16 +268,16 @@ class ClassicMembersTest {
     }
 
     @Test
-    void itIsNoClassicGroupToWhoDescribesIt() {
+    void theGroupIsNotDescribedAsAClassicGroup() {
         bothAreIn();
 
-        assertThat(group.ask(new Describe(MixedGroup.GROUP)).refusal())
+        assertThat(group.ask(new Describe(MixedGroup.GROUP)).rejection())
                 .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(group.describe().state()).isEqualTo("Stable");
     }
 
     @Test
-    void aStaticConsumerThatIsAwayComesBackInTheClassicProtocol() {
+    void anAbsentStaticConsumerReturnsWithTheClassicProtocol() {
         modern.named("i1").join();
         group.modern("m2").join();
         group.settle();
@@ -291,13 +293,14 @@ class ClassicMembersTest {
     }
 
     @Test
-    void aMemberOfAStaticNameThatIsNotItsOwnIsFenced() {
+    void aMemberWithAnotherMembersInstanceIdIsFenced() {
         modern.join();
         classic.named("i1").join();
         classic.memberId = "somebody";
 
-        assertThat(group.ask(classic.request()).refusal()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
+        assertThat(group.ask(classic.request()).rejection())
+                .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         classic.instanceId = "i2";
-        assertThat(group.ask(classic.request()).refusal()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(group.ask(classic.request()).rejection()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.coordinator.EntryCodec;
+import io.taffrail.gateway.coordinator.CoordinatorRecordCodec;
 import io.taffrail.gateway.coordinator.api.GroupRecords;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.DeleteGroup;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
@@ -27,13 +27,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compaction may take any entry away that has a later one of its key, and tombstones after {@code
- * delete.retention.ms}. A gateway that loads the rest knows what it would know from all of it.
+ * Compaction may remove any entry that has a later one with the same key, and tombstones after
+ * {@code delete.retention.ms}. A gateway that loads the remainder must get the same state as from
+ * the full log.
  */
 @Tag("slow")
 class CompactedHistoryTest {
 
-    private static final EntryCodec<GroupEntry> CODEC = new GroupRecords();
+    private static final CoordinatorRecordCodec<GroupEntry> CODEC = new GroupRecords();
     private static final Supplier<GroupSettings> SETTINGS = () -> GroupSettings.DEFAULT;
     private static final int STEPS = 80;
     private static final int COMPACTIONS = 25;
@@ -45,7 +46,7 @@ class CompactedHistoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whatStaysOfALogTellsAllThatTheWholeLogTells(long seed) {
+    void aCompactedLogLoadsTheSameStateAsTheFullLog(long seed) {
         var random = new Random(seed);
         boolean areCooperative = random.nextBoolean();
         for (int step = 0; step < STEPS; step++) {
@@ -65,7 +66,7 @@ class CompactedHistoryTest {
         }
     }
 
-    /** Members of both protocols come and go, offsets and whole groups as well. */
+    /** Randomly adds and removes members of both protocols, offsets and whole groups. */
     private void step(Random random, boolean areCooperative) {
         int members = classics.size() + moderns.size();
         switch (random.nextInt(10)) {
@@ -100,7 +101,7 @@ class CompactedHistoryTest {
                 }
             }
             case 6 -> {
-                // It is refused while the group has members.
+                // Rejected while the group has members.
                 group.ask(new DeleteGroup(MixedGroup.GROUP));
                 group.ask(new DeleteGroup("tool" + random.nextInt(3)));
             }
@@ -117,7 +118,7 @@ class CompactedHistoryTest {
         }
     }
 
-    /** Taken of a group without members; of others it is refused. */
+    /** Accepted only for a group without members. */
     private void commit(String groupId, Random random) {
         group.ask(
                 new Commit(
@@ -135,8 +136,8 @@ class CompactedHistoryTest {
     }
 
     /**
-     * A compaction takes what has a later entry of its key before the place to which it knows the
-     * keys. It goes from the oldest segment on and may end halfway, so that older entries have been
+     * A compaction removes entries that have a later entry with the same key in the range that it
+     * has indexed. It starts at the oldest segment and may stop halfway, so older entries have been
      * through more compactions than newer ones.
      */
     private static List<GroupEntry> compacted(List<GroupEntry> log, Random random) {

@@ -6,13 +6,13 @@ import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.MigrationPolicy;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Snapshot;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.GroupEpoch;
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A group that has only classic members left is a classic group again. */
+/** A group with only classic members left is converted back to a classic group. */
 class DowngradeTest {
 
     private final MixedGroup group = new MixedGroup();
@@ -32,7 +32,7 @@ class DowngradeTest {
     }
 
     @Test
-    void theLastOneOfTheOtherProtocolLeavesAClassicGroupOfTheSameGeneration() {
+    void theLastConsumerProtocolMemberLeavesAClassicGroupOfTheSameGeneration() {
         allAreIn();
         int epoch = group.describe().groupEpoch();
         group.commit(first.memberId, epoch, 0, 41).value();
@@ -46,21 +46,21 @@ class DowngradeTest {
         assertThat(group.shard.log())
                 .as("nothing of the other kind is left")
                 .contains(new GroupEpoch(MixedGroup.GROUP, null));
-        assertThat(group.commit(first.memberId, epoch, 0, 42).value().refusals())
+        assertThat(group.commit(first.memberId, epoch, 0, 42).value().rejections())
                 .as("whoever still reads commits before it rejoins")
                 .containsOnlyNulls();
         group.settle();
         assertThat(written().generation()).isEqualTo(epoch + 1);
         assertThat(first.owned.size() + second.owned.size()).isEqualTo(MixedGroup.PARTITIONS);
-        assertThat(first.refusals)
+        assertThat(first.rejections)
                 .as("nobody loses what it reads")
                 .doesNotContain(ErrorCode.ILLEGAL_GENERATION, ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(group.committed(0)).isEqualTo(42);
     }
 
     @Test
-    void theLastOneDiesWithItsGatewayAndGroupsBesideItAreAsTheyWere() {
-        GatewayLife gateway = group.amongOthers().gateway(1000);
+    void theLastConsumerProtocolMemberDiesWithItsGatewayAndOtherGroupsAreUnaffected() {
+        GatewayIncarnation gateway = group.amongOthers().gateway(1000);
         modern.on(gateway);
         allAreIn();
         group.forget(modern);
@@ -73,8 +73,8 @@ class DowngradeTest {
     }
 
     @Test
-    void whoTakesOverFromTheGatewayOfTheLastOneLoadsAllGroups() {
-        GatewayLife gateway = group.amongOthers().gateway(1000);
+    void theSuccessorOfThatMembersGatewayLoadsAllGroups() {
+        GatewayIncarnation gateway = group.amongOthers().gateway(1000);
         modern.on(gateway);
         allAreIn();
         group.forget(modern);
@@ -87,7 +87,7 @@ class DowngradeTest {
     }
 
     @Test
-    void theLastOneOfTheOtherProtocolDies() {
+    void theLastConsumerProtocolMemberDies() {
         allAreIn();
         group.forget(modern);
 
@@ -104,7 +104,7 @@ class DowngradeTest {
     }
 
     @Test
-    void aGatewayThatTakesOverBeforeTheRebalanceBeginsItAgain() {
+    void aGatewayThatTakesOverBeforeTheRebalanceRestartsIt() {
         allAreIn();
         modern.leave();
         group.forget(modern);
@@ -135,7 +135,7 @@ class DowngradeTest {
     }
 
     @Test
-    void thePolicyKeepsTheGroupAsItIs() {
+    void theMigrationPolicyPreventsTheDowngrade() {
         allAreIn();
         group.under(MigrationPolicy.UPGRADE);
 
@@ -152,7 +152,7 @@ class DowngradeTest {
     }
 
     @Test
-    void aGroupThatIsTooLargeForTheClassicProtocolStays() {
+    void aGroupThatIsTooLargeForTheClassicProtocolIsNotConverted() {
         allAreIn();
         group.under(MigrationPolicy.BIDIRECTIONAL, 1, 9);
 
@@ -162,7 +162,7 @@ class DowngradeTest {
     }
 
     @Test
-    void theLastOneThatLeavesLeavesNothingToConvert() {
+    void anEmptyGroupIsNotConverted() {
         modern.join();
 
         modern.leave();
@@ -172,7 +172,7 @@ class DowngradeTest {
     }
 
     @Test
-    void aStaticMemberThatComesBackInTheClassicProtocolIsTheLastOne() {
+    void theLastStaticMemberReturningWithTheClassicProtocolTriggersTheDowngrade() {
         modern.named("i1").join();
         first.join();
         group.settle();
@@ -191,7 +191,7 @@ class DowngradeTest {
     }
 
     @Test
-    void aStaticMemberAloneGoesFromOneProtocolToTheOther() {
+    void aSingleStaticMemberSwitchesProtocols() {
         modern.named("i1").join();
         modern.leaveForAWhile();
         group.forget(modern);

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.kernel.fault.ErrorCode;
 import org.junit.jupiter.api.Test;
 
-/** Whole migrations, up and down, while everybody reads; after each step the log loads alike. */
+/**
+ * Complete upgrades and downgrades while all members consume. After each step, the log must load to
+ * the same state.
+ */
 class MigrationTranscriptTest {
 
     private static final String UP_AND_DOWN =
@@ -55,9 +58,9 @@ class MigrationTranscriptTest {
         assertThat(text.toString()).isEqualTo(UP_AND_DOWN);
     }
 
-    /** As heartbeats come and go, one after the other. */
+    /** The members send heartbeats in turn. */
     @Test
-    void aCooperativeMemberKeepsReadingWhileItGivesItsShareUp() {
+    void aCooperativeMemberKeepsReadingWhileItRevokesItsShare() {
         ClassicConsumer only = group.cooperative("c");
         only.join();
         group.settle();
@@ -71,7 +74,7 @@ class MigrationTranscriptTest {
 
         joining.beat();
         shows("consumer Stable: c@2[0,1,2] m@2[3,4,5]");
-        assertThat(only.refusals).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
+        assertThat(only.rejections).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
     }
 
     private void shows(String line) {

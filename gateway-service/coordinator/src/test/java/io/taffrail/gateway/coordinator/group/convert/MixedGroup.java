@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.group.convert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.Rehearsal;
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
@@ -20,7 +20,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -39,7 +39,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** One shard with one group of members of both protocols, who read six partitions of one topic. */
+/**
+ * A coordinator partition with one group, whose members use both protocols and read six partitions
+ * of one topic.
+ */
 final class MixedGroup {
 
     static final String GROUP = "g";
@@ -85,7 +88,7 @@ final class MixedGroup {
         shard.metadata(image);
     }
 
-    GatewayLife gateway(int nodeId) {
+    GatewayIncarnation gateway(int nodeId) {
         long epoch = image.appliedIndex() + 1;
         change(
                 new NodeRegistered(
@@ -99,15 +102,15 @@ final class MixedGroup {
                                 false,
                                 false,
                                 List.of())));
-        return new GatewayLife(nodeId, epoch);
+        return new GatewayIncarnation(nodeId, epoch);
     }
 
-    void fence(GatewayLife gateway) {
+    void fence(GatewayIncarnation gateway) {
         change(new NodeFenced(gateway.nodeId(), gateway.epoch()));
     }
 
-    /** Another gateway takes the shard over from the one that is fenced. */
-    void fenceOwner(GatewayLife gateway) {
+    /** Fences the gateway, so that another takes over the coordinator partition. */
+    void fenceOwner(GatewayIncarnation gateway) {
         image =
                 image.evolve(
                         new NodeFenced(gateway.nodeId(), gateway.epoch()),
@@ -115,7 +118,7 @@ final class MixedGroup {
         shard.reload(image);
     }
 
-    /** Groups of other names, before this one and behind it. */
+    /** Adds groups whose names sort before and after this one. */
     MixedGroup amongOthers() {
         for (String other : List.of("a", "z")) {
             shard.ask(
@@ -148,7 +151,7 @@ final class MixedGroup {
         change(new MetadataEvent.PartitionsAdded(TOPIC_ID, partitions(PARTITIONS, to)));
     }
 
-    <R> Asked<R> ask(GroupRequest<R> request) {
+    <R> Requested<R> ask(GroupRequest<R> request) {
         return shard.ask(request);
     }
 
@@ -171,7 +174,7 @@ final class MixedGroup {
         return consumer;
     }
 
-    /** Nobody hears of it any more. */
+    /** Makes the consumer stop sending requests. */
     void forget(ClassicConsumer consumer) {
         classics.remove(consumer);
         consumer.owned.clear();
@@ -185,7 +188,7 @@ final class MixedGroup {
         moderns.remove(consumer);
     }
 
-    /** Everybody sends heartbeats every second, until nobody has anything new for a while. */
+    /** Sends heartbeats from all members every second, until nothing has changed for a while. */
     MixedGroup settle() {
         int quiet = 0;
         for (int round = 0; quiet < 8; round++) {
@@ -202,7 +205,7 @@ final class MixedGroup {
         return this;
     }
 
-    /** Of those who are members: one that was thrown out may not know it yet. */
+    /** Checks only current members, because a removed member may not know it yet. */
     private void assertNobodySharesAPartition() {
         if (type() != GroupType.CONSUMER) {
             return;
@@ -232,7 +235,7 @@ final class MixedGroup {
         return shard.ask(new DescribeConsumerGroup(GROUP)).value();
     }
 
-    /** Another gateway that loads the log describes what this one does. */
+    /** Asserts that a gateway that loads the log describes the same state. */
     void assertLoadsAlike() {
         assertThat(shard.askLoaded(new ListGroups()).value())
                 .isEqualTo(shard.ask(new ListGroups()).value());
@@ -245,7 +248,7 @@ final class MixedGroup {
         }
     }
 
-    /** What is written last of the group as a classic one. */
+    /** The last entry that was written for the group as a classic group. */
     ClassicGroupWritten lastClassic() {
         return shard.log().stream()
                 .filter(ClassicGroupWritten.class::isInstance)
@@ -254,7 +257,7 @@ final class MixedGroup {
                 .orElseThrow();
     }
 
-    Asked<Results> commit(String memberId, int generation, int partition, long offset) {
+    Requested<Results> commit(String memberId, int generation, int partition, long offset) {
         return shard.ask(
                 new Commit(
                         GROUP,
@@ -281,7 +284,7 @@ final class MixedGroup {
         return offset == null ? -1 : offset.offset();
     }
 
-    /** The group in one line, for transcripts: its members tell what they read. */
+    /** The group in one line, for transcripts, with the partitions that each member reads. */
     String line() {
         Listed group = listed();
         List<String> members = new ArrayList<>();

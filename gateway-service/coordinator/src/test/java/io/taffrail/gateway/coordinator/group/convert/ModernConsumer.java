@@ -1,14 +1,17 @@
 package io.taffrail.gateway.coordinator.group.convert;
 
-import io.taffrail.gateway.coordinator.Rehearsal.Asked;
+import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
+import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
-import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
-import io.taffrail.gateway.link.GatewayLife;
+import io.taffrail.gateway.link.GatewayIncarnation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer of KIP-848, for one topic: it reads what it is told, and says what it reads. */
+/**
+ * A KIP-848 consumer of one topic, which applies its assignment and reports the partitions that it
+ * owns.
+ */
 final class ModernConsumer {
 
     private final MixedGroup group;
@@ -25,8 +28,8 @@ final class ModernConsumer {
         this.clientId = name;
     }
 
-    /** It is a stream of that gateway. */
-    ModernConsumer on(GatewayLife gateway) {
+    /** Makes it a stream of the gateway. */
+    ModernConsumer on(GatewayIncarnation gateway) {
         clientId = gateway.clientId();
         return this;
     }
@@ -36,13 +39,13 @@ final class ModernConsumer {
         return this;
     }
 
-    /** It names the topic by a regular expression. */
+    /** Subscribes to the topic with a regular expression. */
     ModernConsumer byPattern() {
         regex = MixedGroup.TOPIC + "+";
         return this;
     }
 
-    Asked<HeartbeatAnswer> tryToJoin() {
+    Requested<ConsumerHeartbeatResult> tryToJoin() {
         return group.ask(heartbeat(Heartbeat.JOIN));
     }
 
@@ -63,14 +66,14 @@ final class ModernConsumer {
     }
 
     void leaveForAWhile() {
-        group.ask(heartbeat(Heartbeat.LEAVE_FOR_A_WHILE)).value();
+        group.ask(heartbeat(Heartbeat.LEAVE_STATIC)).value();
         owned = PartitionSet.EMPTY;
     }
 
-    private void took(HeartbeatAnswer answer) {
-        epoch = answer.memberEpoch();
-        if (answer.assignment() != null) {
-            owned = answer.assignment();
+    private void took(ConsumerHeartbeatResult response) {
+        epoch = response.memberEpoch();
+        if (response.assignment() != null) {
+            owned = response.assignment();
         }
     }
 

@@ -8,8 +8,8 @@ import io.taffrail.gateway.coordinator.group.MigrationPolicy;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer;
-import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Joined;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult;
+import io.taffrail.gateway.coordinator.group.classic.JoinResult.Joined;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.GroupEpoch;
@@ -26,7 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.junit.jupiter.api.Test;
 
-/** Which classic groups become consumer groups, and what their members find afterwards. */
+/** Which classic groups are upgraded to consumer groups, and their members' state afterwards. */
 class UpgradeTest {
 
     private final MixedGroup group = new MixedGroup();
@@ -40,7 +40,7 @@ class UpgradeTest {
     }
 
     @Test
-    void theEntriesAreThoseOfKafkaInItsOrder() {
+    void theEntriesAndTheirOrderMatchKafka() {
         twoConsumers();
         int before = group.shard.log().size();
 
@@ -65,32 +65,34 @@ class UpgradeTest {
     }
 
     @Test
-    void whatWasCommittedStaysAndTheGenerationIsTheEpochOfCommits() {
+    void offsetsAreKeptAndTheGenerationBecomesTheCommitEpoch() {
         ClassicConsumer classic = twoConsumers();
         group.commit(classic.memberId, classic.generation, 0, 41).value();
 
         group.modern("m").join();
 
         assertThat(group.committed(0)).isEqualTo(41);
-        assertThat(group.commit(classic.memberId, classic.generation, 0, 42).value().refusals())
+        assertThat(group.commit(classic.memberId, classic.generation, 0, 42).value().rejections())
                 .containsOnlyNulls();
-        assertThat(group.commit(classic.memberId, classic.generation + 1, 0, 43).refusal())
+        assertThat(group.commit(classic.memberId, classic.generation + 1, 0, 43).rejection())
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         group.settle();
-        assertThat(group.commit(classic.memberId, 1, 1, 43).refusal())
+        assertThat(group.commit(classic.memberId, 1, 1, 43).rejection())
                 .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
-        assertThat(group.commit("nobody", 2, 0, 43).refusal())
+        assertThat(group.commit("nobody", 2, 0, 43).rejection())
                 .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(group.committed(0)).isEqualTo(42);
     }
 
     @Test
-    void thePolicyDecides() {
+    void theMigrationPolicyControlsTheUpgrade() {
         group.under(MigrationPolicy.DOWNGRADE);
         twoConsumers();
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().rejection())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         group.under(MigrationPolicy.DISABLED);
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().rejection())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(group.type()).isEqualTo(GroupType.CLASSIC);
 
         group.under(MigrationPolicy.UPGRADE);
@@ -99,45 +101,49 @@ class UpgradeTest {
     }
 
     @Test
-    void aGroupThatIsTooLargeStaysAsItIs() {
+    void aGroupThatIsTooLargeIsNotConverted() {
         group.under(MigrationPolicy.BIDIRECTIONAL, 9, 1);
         twoConsumers();
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().rejection())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
 
         group.under(MigrationPolicy.BIDIRECTIONAL, 9, 2);
 
-        assertThat(group.modern("m").tryToJoin().refusal())
+        assertThat(group.modern("m").tryToJoin().rejection())
                 .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
         assertThat(group.type()).isEqualTo(GroupType.CLASSIC);
     }
 
     @Test
-    void connectWorkersAreNoConsumers() {
+    void aConnectGroupIsNotConverted() {
         joinAs("connect", OpaqueBytes.EMPTY, null);
 
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().rejection())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Test
-    void aSubscriptionThatNobodyCanReadIsRefused() {
+    void anUnreadableSubscriptionIsRejected() {
         joinAs("consumer", new OpaqueBytes(new byte[] {0, 1, 0}), null);
 
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().rejection())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(group.type()).isEqualTo(GroupType.CLASSIC);
     }
 
     @Test
-    void anAssignorOfTheClientsOwnWouldLoseWhatItSaid() {
+    void aGroupWithCustomAssignorDataIsNotConverted() {
         OpaqueBytes subscription = group.eager("c").request().protocols().getFirst().metadata();
         joinAs(
                 "consumer",
                 subscription,
                 new Assignment(List.of(), ByteBuffer.wrap(new byte[] {1, 2})));
 
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().rejection())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
-    /** One whose leader assigns that to itself. */
+    /** Creates a group whose leader gives itself the assignment. */
     private void joinAs(String protocolType, OpaqueBytes metadata, Assignment assignment) {
         var join =
                 new Join(
@@ -154,7 +160,7 @@ class UpgradeTest {
                         true);
         var joined = group.ask(join);
         group.shard.advance(3_000);
-        JoinAnswer answer = joined.value();
+        JoinResult response = joined.value();
         OpaqueBytes given =
                 assignment == null
                         ? OpaqueBytes.EMPTY
@@ -162,17 +168,17 @@ class UpgradeTest {
         group.ask(
                         new Sync(
                                 MixedGroup.GROUP,
-                                answer.memberId(),
+                                response.memberId(),
                                 null,
-                                ((Joined) answer).generation(),
+                                ((Joined) response).generation(),
                                 protocolType,
                                 "x",
-                                Map.of(answer.memberId(), given)))
+                                Map.of(response.memberId(), given)))
                 .value();
     }
 
     @Test
-    void whoWaitsForAGenerationIsAskedToJoinAgain() {
+    void aMemberWaitingForAGenerationMustRejoin() {
         twoConsumers();
         ClassicConsumer third = group.eager("c3");
         third.join();
@@ -181,13 +187,13 @@ class UpgradeTest {
         group.modern("m").join();
         third.go();
 
-        assertThat(third.refusals).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
+        assertThat(third.rejections).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
         assertThat(group.settle().describe().members()).hasSize(4);
         assertThat(third.owned).isNotEmpty();
     }
 
     @Test
-    void aGroupBeforeItsFirstGenerationHasNobodyToTakeOver() {
+    void aGroupBeforeItsFirstGenerationHasNoMembersToConvert() {
         ClassicConsumer first = group.eager("c");
         first.join();
         assertThat(first.joining).isNotNull();
@@ -196,15 +202,15 @@ class UpgradeTest {
         modern.join();
         first.go();
 
-        assertThat(first.refusals).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
+        assertThat(first.rejections).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
         group.settle();
         assertThat(first.owned).hasSize(3);
         assertThat(modern.owned.size()).isEqualTo(3);
     }
 
-    /** Its members have left, and one that was promised an id is waited for. */
+    /** Its members have left, and a pending member is still awaited. */
     @Test
-    void aGroupThatHasNoMembersLeftIsWrittenAsEmptyBeforeAnotherBegins() {
+    void aGroupWithoutMembersIsWrittenAsEmptyBeforeItIsConverted() {
         ClassicConsumer only = group.eager("c");
         only.join();
         group.settle();
@@ -228,7 +234,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aStaticConsumerComesBackInTheOtherProtocolToWhatItHad() {
+    void aStaticConsumerKeepsItsPartitionsWhenItSwitchesProtocols() {
         ClassicConsumer first = group.eager("s1").named("i1");
         ClassicConsumer second = group.eager("s2").named("i2");
         first.join();
@@ -241,14 +247,14 @@ class UpgradeTest {
         back.join();
 
         assertThat(back.owned.partitions(MixedGroup.TOPIC_ID)).isEqualTo(had);
-        assertThat(group.ask(first.beatRequest()).refusal())
+        assertThat(group.ask(first.beatRequest()).rejection())
                 .as("the process that it replaced")
                 .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         assertThat(group.settle().describe().members()).hasSize(2);
     }
 
     @Test
-    void aStaticConsumerIsNotTakenForGoneWhileTheGroupRebalances() {
+    void aStaticConsumerIsNotRemovedWhileTheGroupRebalances() {
         ClassicConsumer first = group.eager("s1").named("i1");
         first.join();
         group.settle();
@@ -265,9 +271,9 @@ class UpgradeTest {
         assertThat(back.owned.size()).isEqualTo(3);
     }
 
-    /** The leader has taken partitions from it, and it has not heard of that yet. */
+    /** The leader has revoked partitions from the member, which does not know that yet. */
     @Test
-    void whatACooperativeMemberStillReadsIsGivenToNobody() {
+    void partitionsThatACooperativeMemberStillOwnsAreNotAssigned() {
         ClassicConsumer first = group.cooperative("c1");
         first.join();
         group.settle();
@@ -291,7 +297,7 @@ class UpgradeTest {
     }
 
     @Test
-    void theMembersAreDescribedWithTheProtocolThatTheySpeak() {
+    void membersAreDescribedWithTheirProtocol() {
         twoConsumers();
         group.modern("m").join();
 

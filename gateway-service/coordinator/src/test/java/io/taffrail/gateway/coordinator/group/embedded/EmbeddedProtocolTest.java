@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The bytes are those of Kafka's own clients. */
+/** The encoding matches that of Kafka's clients. */
 class EmbeddedProtocolTest {
 
     private static final UUID A = new UUID(1, 1);
@@ -64,7 +64,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void aSubscriptionThatIsCutIsRefusedWhereverItIs() {
+    void aSubscriptionTruncatedAtAnyPositionIsRejected() {
         byte[] whole = subscription(3);
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -75,7 +75,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void lengthsThatNobodyHasSentAreNotBelieved() {
+    void lengthsBeyondTheInputAreRejected() {
         byte[] huge = ByteBuffer.allocate(8).putShort((short) 1).putInt(Integer.MAX_VALUE).array();
 
         assertThatThrownBy(() -> EmbeddedSubscription.read(huge))
@@ -86,7 +86,7 @@ class EmbeddedProtocolTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void clientsReadWhatIsAssigned(int version) {
+    void kafkasClientsParseTheEncodedAssignment(int version) {
         PartitionSet partitions = PartitionSet.of(A, 0, 2).plus(PartitionSet.of(B, 1));
 
         byte[] written = EmbeddedAssignment.write(partitions, (short) version, IMAGE);
@@ -100,7 +100,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void whatALeaderAssignsIsRead() throws MalformedEmbedded {
+    void aLeadersAssignmentIsParsed() throws MalformedEmbedded {
         var assignment =
                 new Assignment(
                         List.of(
@@ -117,7 +117,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void anAssignorThatSaysMoreThanPartitionsIsSeen() throws MalformedEmbedded {
+    void assignorUserDataIsDetected() throws MalformedEmbedded {
         var assignment = new Assignment(List.of(), ByteBuffer.wrap(new byte[] {1}));
 
         var read = EmbeddedAssignment.read(bytes(ConsumerProtocol.serializeAssignment(assignment)));
@@ -126,7 +126,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void aVersionFromTheFutureIsReadAsFarAsItIsKnown() throws MalformedEmbedded {
+    void theKnownFieldsOfAFutureVersionAreRead() throws MalformedEmbedded {
         byte[] future = subscription(3);
         future[1] = 9;
 

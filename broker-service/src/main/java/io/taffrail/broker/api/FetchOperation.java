@@ -1,0 +1,399 @@
+package io.taffrail.broker.api;
+
+import io.netty.util.concurrent.ScheduledFuture;
+import io.taffrail.broker.api.FetchSession.Key;
+import io.taffrail.broker.api.FetchSession.Position;
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.replication.ReplicationThrottle;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.api.WireIds;
+import io.taffrail.protocol.errors.ErrorTable;
+import io.taffrail.protocol.server.Exchange;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fetch request in progress: reads the available data, waits for more if there is too little, and
+ * responds. Confined to the connection's event loop; only {@link #wake} is called from other
+ * threads.
+ */
+final class FetchOperation {
+
+    /**
+     * The maximum response size regardless of the request, like Kafka's broker setting
+     * fetch.max.bytes.
+     */
+    private static final int RESPONSE_BYTES_MAX = 55 * 1024 * 1024;
+
+    private static final int WAIT_MS_MAX = 60_000;
+    private static final int CURRENT_LEADER_FROM = 12;
+
+    /** The number of partitions that return records while slow clients hold all response memory. */
+    private static final int SHORT_RESPONSE_PARTITIONS = 8;
+
+    private final Exchange exchange;
+    private final FetchRequestData request;
+    private final FetchSession session;
+    private final boolean isSessionCached;
+    private final boolean incremental;
+    private final Partitions partitions;
+    private final PartitionRead partitionRead;
+    private final Reader reader;
+    private final ReplicationThrottle throttle;
+    private final long deadlineNs;
+    private final Clock clock;
+    private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final Runnable wake = this::wake;
+
+    private @Nullable ScheduledFuture<?> timeout;
+    private boolean hasResponded;
+
+    FetchOperation(
+            Exchange exchange,
+            FetchRequestData request,
+            Map<Key, FetchPartition> requested,
+            FetchSessions.Lookup lookup,
+            Partitions partitions,
+            ReadReplicas replicas,
+            ReplicationThrottle throttle,
+            Clock clock) {
+        this.exchange = exchange;
+        this.request = request;
+        this.isSessionCached = lookup.session() != null;
+        this.session =
+                lookup.session() == null ? temporarySession(requested, clock) : lookup.session();
+        this.incremental = lookup.incremental();
+        this.partitions = partitions;
+        this.partitionRead = new PartitionRead(partitions, replicas);
+        this.reader = Reader.of(request, exchange.version());
+        this.throttle = throttle;
+        this.clock = clock;
+        this.deadlineNs =
+                exchange.receivedNs() + Math.min(request.maxWaitMs(), WAIT_MS_MAX) * 1_000_000L;
+    }
+
+    private static FetchSession temporarySession(Map<Key, FetchPartition> requested, Clock clock) {
+        var session = new FetchSession(FetchSessions.NO_SESSION, false, clock.nowMs());
+        session.update(requested, List.of());
+        return session;
+    }
+
+    void begin() {
+        // Register first, so that any append after the read wakes this request.
+        session.wakeWhenGrown(wake);
+        Outcome outcome;
+        boolean isEmpty;
+        synchronized (session) {
+            session.readWith(exchange.access());
+            outcome = read(session.toCheck());
+            isEmpty = session.positions().isEmpty();
+        }
+        if (outcome.mustRespond || isEmpty || remainingMs() <= 0) {
+            respond(outcome);
+            return;
+        }
+        timeout = schedule(this::onTimeout, remainingMs());
+        exchange.onInterrupt(this::onTimeout);
+        retryAfterThrottle(outcome);
+    }
+
+    /**
+     * Schedules a retry, because no append wakes this request when the throttle has quota again.
+     */
+    private void retryAfterThrottle(Outcome outcome) {
+        if (outcome.isThrottled) {
+            schedule(this::onThrottleElapsed, throttle.waitMsAsLeader());
+        }
+    }
+
+    private ScheduledFuture<?> schedule(Runnable work, long delayMs) {
+        return exchange.executor()
+                .schedule(
+                        () -> exchange.attempt(work), Math.max(1, delayMs), TimeUnit.MILLISECONDS);
+    }
+
+    private void onThrottleElapsed() {
+        if (hasResponded) {
+            return;
+        }
+        Outcome outcome;
+        synchronized (session) {
+            outcome = read(session.toCheck());
+        }
+        if (outcome.mustRespond) {
+            respond(outcome);
+        } else {
+            retryAfterThrottle(outcome);
+        }
+    }
+
+    /** The result of reading the partitions once. */
+    private static final class Outcome {
+        final Map<Position, PartitionData> data = new LinkedHashMap<>();
+        int bytes;
+        boolean mustRespond;
+        boolean isThrottled;
+        boolean isPartlyDenied;
+    }
+
+    /** Call with the session's lock held. */
+    private Outcome read(List<Position> at) {
+        var outcome = new Outcome();
+        Access access = exchange.access();
+        // Check on every read: another connection of the client may have used the quota in the
+        // meantime.
+        int quotaBytes = exchange.quota().fetchBytesLeft();
+        int left = Math.min(Math.min(request.maxBytes(), quotaBytes), RESPONSE_BYTES_MAX);
+        int partitionsLeft = exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : at.size();
+        long availableBytes = 0;
+        for (Position position : at) {
+            // Without minOneBatch, a batch larger than the limits could never be read.
+            Partition found = find(position.key);
+            boolean isAllowed = isAllowed(access, position.key, found);
+            outcome.isPartlyDenied |= !isAllowed;
+            Partition partition = isAllowed ? found : null;
+            boolean isHeldBack =
+                    isThrottled(position, partition) && throttle.isLeaderQuotaExhausted();
+            outcome.isThrottled |= isHeldBack;
+            boolean minOneBatch = outcome.bytes == 0 && !isHeldBack && quotaBytes > 0;
+            if (partition != null) {
+                position.watch(partition, reader.isReplica());
+            }
+            FetchPartition requested = position.requested;
+            PartitionData data =
+                    partitionRead.read(
+                            requested,
+                            partition,
+                            partition != null
+                                    ? Errors.NONE
+                                    : isAllowed
+                                            ? missing(position.key)
+                                            : Errors.TOPIC_AUTHORIZATION_FAILED,
+                            isHeldBack
+                                    ? 0
+                                    : Math.max(0, Math.min(left, requested.partitionMaxBytes())),
+                            minOneBatch,
+                            reader,
+                            (agreed, view) -> count(position, agreed, view));
+            int bytes = data.records().sizeInBytes();
+            left = bytes > 0 && --partitionsLeft == 0 ? 0 : left - bytes;
+            // As in Kafka, fetch.min.bytes is compared with the available bytes, not with those
+            // that fit.
+            long available = isHeldBack ? 0 : partitionRead.availableBytes();
+            availableBytes +=
+                    available == LogSlice.MORE_SEGMENTS
+                            ? Integer.MAX_VALUE
+                            : Math.max(bytes, Math.min(available, requested.partitionMaxBytes()));
+            outcome.bytes += bytes;
+            outcome.mustRespond |=
+                    data.errorCode() != Errors.NONE.code()
+                            || data.divergingEpoch().epoch() >= 0
+                            || data.preferredReadReplica() >= 0
+                            || lacksLogStartOffset(position, data)
+                            || hasUpdateForFollowerReads(partition, position, data);
+            outcome.data.put(position, data);
+            // A partition may still have data if its log is being opened or the response had no
+            // room for it.
+            boolean isKnown = partition != null && data.highWatermark() >= 0 && minOneBatch;
+            if (isKnown && !hasUpdate(position, data)) {
+                session.markIdle(position);
+            }
+        }
+        outcome.mustRespond |= availableBytes >= request.minBytes();
+        return outcome;
+    }
+
+    /**
+     * The log start offset is resent until the follower reports it, because the follower may drop a
+     * response.
+     */
+    private boolean hasUpdate(Position position, PartitionData data) {
+        return position.hasUpdate(data) || lacksLogStartOffset(position, data);
+    }
+
+    private boolean lacksLogStartOffset(Position position, PartitionData data) {
+        return reader.isReplica()
+                && reader.replicaRead(position.requested)
+                        .lacksLogStartOffset(data.logStartOffset());
+    }
+
+    /** Checked on every read, because permissions can be revoked while a fetch waits. */
+    private boolean isAllowed(Access access, Key key, @Nullable Partition partition) {
+        if (access.isUnlimited()) {
+            return true;
+        }
+        if (reader.isReplica()) {
+            return access.allowsOnCluster(Operation.CLUSTER_ACTION);
+        }
+        String topic =
+                partition != null
+                        ? partition.id().topic()
+                        : key.topicId() == null ? key.topic() : partitions.topicName(key.topicId());
+        // An unknown topic ID is reported as such in the response.
+        return topic == null || access.allows(Operation.READ, ResourceKind.TOPIC, topic);
+    }
+
+    /** Whether the replica is still catching up and subject to the replication throttle. */
+    private boolean isThrottled(Position position, @Nullable Partition partition) {
+        if (partition == null || !reader.isReplica()) {
+            return false;
+        }
+        PartitionView view = partition.view();
+        return view != null
+                && throttle.isThrottledAsLeader(
+                        partition.id().topicId(),
+                        partition.id().partition(),
+                        reader.replicaId(),
+                        position.requested.fetchOffset(),
+                        view.highWatermark());
+    }
+
+    /** Consumers of this follower can read only up to the high watermark that it knows. */
+    private boolean hasUpdateForFollowerReads(
+            @Nullable Partition partition, Position position, PartitionData data) {
+        return reader.isReplica()
+                && partition != null
+                && partition.pendingReplicaFetches().hasReaders()
+                && position.hasUpdate(data);
+    }
+
+    /** Reports, once per position, that the follower has all records before it. */
+    private void count(Position position, Partition partition, PartitionView view) {
+        if (!position.isReported) {
+            position.isReported = true;
+            reader.replicaRead(position.requested).reportProgress(partition, view);
+        }
+    }
+
+    private @Nullable Partition find(Key key) {
+        return key.topicId() == null
+                ? partitions.find(key.topic(), key.partition())
+                : partitions.find(key.topicId(), key.partition());
+    }
+
+    private Errors missing(Key key) {
+        return key.topicId() == null
+                ? ErrorTable.error(partitions.notFoundError(key.topic(), key.partition()))
+                : ErrorTable.error(partitions.notFoundError(key.topicId(), key.partition()));
+    }
+
+    /** Called when a partition has grown or changed its role. Thread-safe. */
+    private void wake() {
+        if (isWoken.compareAndSet(false, true)) {
+            try {
+                exchange.executor().execute(() -> exchange.attempt(this::onWoken));
+            } catch (RejectedExecutionException closed) {
+                // The listener closes before the partitions do, so no client is waiting. On the
+                // partition's loop, this exception would count as a bug and shut the process down
+                // uncleanly.
+            }
+        }
+    }
+
+    private void onWoken() {
+        isWoken.set(false);
+        if (hasResponded) {
+            return;
+        }
+        Outcome outcome;
+        synchronized (session) {
+            Outcome ofGrown = read(session.takeGrown());
+            if (!ofGrown.mustRespond && ofGrown.bytes == 0) {
+                return;
+            }
+            // Together with the other partitions, there may be enough data.
+            outcome = read(session.toCheck());
+        }
+        if (outcome.mustRespond) {
+            respond(outcome);
+        }
+    }
+
+    private void onTimeout() {
+        if (!hasResponded) {
+            Outcome outcome;
+            synchronized (session) {
+                outcome = read(session.toCheck());
+            }
+            respond(outcome);
+        }
+    }
+
+    private void respond(Outcome outcome) {
+        hasResponded = true;
+        session.cancelWake(wake);
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
+        if (outcome.isPartlyDenied) {
+            exchange.recordDenial();
+        }
+        var response = new FetchResponseData().setSessionId(session.id());
+        synchronized (session) {
+            outcome.data.forEach((position, data) -> {
+                count(position, data);
+                boolean hasUpdate = hasUpdate(position, data);
+                position.markSent(data);
+                if (exchange.version() < CURRENT_LEADER_FROM) {
+                    data.setCurrentLeader(new FetchResponseData.LeaderIdAndEpoch());
+                }
+                if (hasUpdate || !incremental) {
+                    add(response, position.key, data);
+                }
+            });
+            if (!isSessionCached) {
+                session.close();
+            }
+        }
+        exchange.respond(response);
+    }
+
+    private void count(Position position, PartitionData data) {
+        Partition partition = find(position.key);
+        if (partition == null) {
+            return;
+        }
+        int bytes = data.records().sizeInBytes();
+        boolean isFailed = data.errorCode() != Errors.NONE.code();
+        partition.traffic().onFetched(reader.isReplica(), isFailed, bytes);
+        if (bytes > 0 && isThrottled(position, partition)) {
+            throttle.sentAsLeader(bytes);
+        }
+    }
+
+    private static void add(FetchResponseData response, Key key, PartitionData data) {
+        Uuid topicId = key.topicId() == null ? Uuid.ZERO_UUID : WireIds.wire(key.topicId());
+        String topic = key.topic();
+        var topics = response.responses();
+        FetchableTopicResponse last = topics.isEmpty() ? null : topics.getLast();
+        boolean isSameTopic =
+                last != null && last.topic().equals(topic) && last.topicId().equals(topicId);
+        if (last == null || !isSameTopic) {
+            last = new FetchableTopicResponse().setTopic(topic).setTopicId(topicId);
+            topics.add(last);
+        }
+        last.partitions().add(data);
+    }
+
+    private long remainingMs() {
+        return (deadlineNs - clock.nanoTime()) / 1_000_000L;
+    }
+}

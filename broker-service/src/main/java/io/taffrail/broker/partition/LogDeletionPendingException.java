@@ -1,0 +1,16 @@
+package io.taffrail.broker.partition;
+
+import java.io.IOException;
+
+/**
+ * The previous log with this name has not been deleted yet; the deletion waits for a sync to
+ * finish.
+ */
+final class LogDeletionPendingException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    LogDeletionPendingException(PartitionId id) {
+        super("the previous log of " + id + " on this broker is being deleted: retry");
+    }
+}

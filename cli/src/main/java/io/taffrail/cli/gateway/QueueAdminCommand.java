@@ -1,0 +1,304 @@
+package io.taffrail.cli.gateway;
+
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.TargetCluster;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code taffrail queue list|describe|create|alter|pause|resume|redrive|delete}. */
+@Command(name = "queue", description = "Inspect and manage work queues (share groups).")
+public final class QueueAdminCommand {
+
+    private static final String PAUSED = "share.paused";
+    private static final int REDRIVE_STEP = 1_000;
+    private static final List<String> COUNTS =
+            List.of("ready", "in_flight", "delayed", "blocked", "dead_lettered", "oldest_age_ms");
+
+    /** The arguments and options of a command for one queue. */
+    static final class Target {
+        @Mixin TargetCluster on = new TargetCluster();
+        @Mixin Output as = new Output();
+
+        @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
+        String topic = "";
+
+        @Parameters(index = "1", paramLabel = "GROUP", description = "The share group.")
+        String group = "";
+
+        String path() {
+            return "/topics/"
+                    + GatewayClient.encoded(topic)
+                    + "/queues/"
+                    + GatewayClient.encoded(group);
+        }
+
+        JsonNode describe() throws InterruptedException {
+            return on.gateway().send("GET", path(), null);
+        }
+
+        Map<String, @Nullable Object> json() {
+            var json = new LinkedHashMap<String, @Nullable Object>();
+            json.put("topic", topic);
+            json.put("group", group);
+            return json;
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "List queues with their record counts.",
+            mixinStandardHelpOptions = true)
+    int list(
+            @Mixin TargetCluster on,
+            @Mixin Output as,
+            @Parameters(
+                            paramLabel = "TOPIC",
+                            arity = "0..1",
+                            description = "The topic (default: all topics).")
+                    @Nullable String topic)
+            throws InterruptedException {
+        String path = "/topics/" + (topic == null ? "*" : GatewayClient.encoded(topic)) + "/queues";
+        List<JsonNode> queues =
+                on.gateway().send("GET", path, null).path("queues").valueStream().toList();
+        if (as.isJson()) {
+            Output.jsonLines(System.out, queues);
+        } else {
+            table(queues, "topic", "group", "paused");
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "describe",
+            description = "Show a queue's totals, settings and partitions.",
+            mixinStandardHelpOptions = true)
+    int describe(@Mixin Target target) throws InterruptedException {
+        JsonNode queue = target.describe();
+        if (target.as.isJson()) {
+            Output.json(System.out, queue);
+            return 0;
+        }
+        var lines = new LinkedHashMap<String, String>();
+        for (JsonNode object : List.of(queue, queue.path("configs"))) {
+            object.propertyStream()
+                    .filter(each -> each.getValue().isValueNode())
+                    .forEach(each -> lines.put(each.getKey(), text(each.getValue())));
+        }
+        Output.lines(System.out, lines);
+        List<JsonNode> partitions = queue.path("partitions").valueStream().toList();
+        table(partitions, "partition", "start_offset");
+        for (JsonNode each : partitions) {
+            if (each.hasNonNull("problem")) {
+                System.out.printf(
+                        "partition %s: %s%n",
+                        text(each.path("partition")), text(each.path("problem")));
+            }
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "create",
+            description = "Create a queue that starts at the earliest record, unless it exists.",
+            mixinStandardHelpOptions = true)
+    int create(
+            @Mixin Target target,
+            @Option(
+                            names = {"-c", "--config"},
+                            paramLabel = "NAME=VALUE",
+                            description = "A setting of the group, for all its topics. Repeatable.")
+                    @Nullable Map<String, String> configs,
+            @Mixin Planned planned)
+            throws InterruptedException {
+        Object body = Map.of("configs", configs == null ? Map.of() : configs);
+        return change(target, planned, "PUT", body, "create", "created");
+    }
+
+    @Command(
+            name = "alter",
+            description = "Change the settings of a queue's group.",
+            mixinStandardHelpOptions = true)
+    int alter(
+            @Mixin Target target,
+            @Option(
+                            names = {"-c", "--config"},
+                            paramLabel = "NAME=VALUE",
+                            description = "A setting of the group, for all its topics. Repeatable.")
+                    @Nullable Map<String, String> configs,
+            @Option(
+                            names = "--unset",
+                            paramLabel = "NAME",
+                            description = "Restore the default of a setting. Repeatable.")
+                    @Nullable List<String> unset,
+            @Mixin Planned planned)
+            throws InterruptedException {
+        var changes = new LinkedHashMap<String, @Nullable Object>();
+        if (configs != null) {
+            changes.putAll(configs);
+        }
+        for (String name : unset == null ? List.<String>of() : unset) {
+            if (changes.put(name, null) != null) {
+                throw new CommandFailure(name + " is both set and unset. Specify it once.");
+            }
+        }
+        if (changes.isEmpty()) {
+            throw new CommandFailure("Nothing to change. Specify --config or --unset.");
+        }
+        return configure(target, planned, changes, "alter", "altered");
+    }
+
+    @Command(
+            name = "pause",
+            description = "Stop deliveries to the group, from all its topics.",
+            mixinStandardHelpOptions = true)
+    int pause(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+        return configure(target, planned, Map.of(PAUSED, true), "pause", "paused");
+    }
+
+    @Command(
+            name = "resume",
+            description = "Resume deliveries to the group, from all its topics.",
+            mixinStandardHelpOptions = true)
+    int resume(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+        return configure(target, planned, Map.of(PAUSED, false), "resume", "resumed");
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a group's progress in a topic. The records and settings remain.",
+            mixinStandardHelpOptions = true)
+    int delete(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+        return change(target, planned, "DELETE", null, "delete", "deleted");
+    }
+
+    @Command(
+            name = "redrive",
+            description = "Deliver the records of dead letters again, to this group only.",
+            mixinStandardHelpOptions = true)
+    int redrive(
+            @Mixin Target target,
+            @Option(
+                            names = {"-n", "--limit"},
+                            paramLabel = "N",
+                            defaultValue = "1000",
+                            description =
+                                    "The maximum number of dead letters to read (default: ${DEFAULT-VALUE}).")
+                    int limit)
+            throws InterruptedException {
+        if (limit < 1) {
+            throw new CommandFailure("--limit is " + limit + ". Use at least 1.");
+        }
+        Map<String, Object> request = new LinkedHashMap<>();
+        // Earlier gateways have neither field.
+        if (target.describe().has("has_dead_letter_topic")) {
+            request.put("list_deleted", true);
+        }
+        Map<String, Integer> totals = new LinkedHashMap<>();
+        List<JsonNode> deleted = new ArrayList<>();
+        int left = limit;
+        JsonNode step;
+        do {
+            request.put("limit", Math.min(left, REDRIVE_STEP));
+            step = target.on.gateway().send("POST", target.path() + "/redrive", request);
+            for (String name : List.of("examined", "redriven", "deleted", "postponed")) {
+                totals.merge(name, step.path(name).asInt(), Integer::sum);
+            }
+            step.path("deleted_records").forEach(deleted::add);
+            left -= step.path("examined").asInt();
+        } while (left > 0
+                && step.path("examined").asInt() > 0
+                && step.path("postponed").asInt() == 0);
+        Long remaining = step.hasNonNull("remaining") ? step.path("remaining").asLong() : null;
+        if (target.as.isJson()) {
+            var json = new LinkedHashMap<String, @Nullable Object>(totals);
+            json.put("remaining", remaining);
+            json.put("deleted_records", deleted);
+            Output.json(System.out, json);
+            return 0;
+        }
+        Output.lines(System.out, totals);
+        System.out.println(
+                "remaining: "
+                        + (remaining == null
+                                ? "unknown"
+                                : (remaining > 0 ? "at most " : "") + remaining));
+        for (JsonNode each : deleted) {
+            System.out.printf(
+                    "offset %s of partition %s was deleted; its dead letter is offset %s of partition %s%n",
+                    each.path("offset"),
+                    each.path("partition"),
+                    each.path("dead_letter_offset"),
+                    each.path("dead_letter_partition"));
+        }
+        return 0;
+    }
+
+    private static int configure(
+            Target target, Planned planned, Object configs, String verb, String pastTense)
+            throws InterruptedException {
+        // PUT would create a queue whose name is misspelled.
+        var _ = target.describe();
+        return change(target, planned, "PUT", Map.of("configs", configs), verb, pastTense);
+    }
+
+    private static int change(
+            Target target,
+            Planned planned,
+            String method,
+            @Nullable Object body,
+            String verb,
+            String pastTense)
+            throws InterruptedException {
+        JsonNode response = target.on.gateway().send(planned, method, target.path(), body);
+        List<JsonNode> changes =
+                response.path("targets").valueStream().filter(each -> each.has("name")).toList();
+        if (target.as.isJson()) {
+            Map<String, @Nullable Object> json = target.json();
+            json.put("dry_run", planned.isDryRun());
+            if (planned.isDryRun()) {
+                json.put("changes", changes);
+            }
+            Output.json(System.out, planned.json(json));
+            return 0;
+        }
+        System.out.printf(
+                "%s queue %s on topic %s%n",
+                planned.isDryRun() ? "would " + verb : pastTense, target.group, target.topic);
+        for (JsonNode each : changes) {
+            System.out.printf(
+                    "%s: %s -> %s%n",
+                    text(each.path("name")), text(each.path("before")), text(each.path("after")));
+        }
+        return 0;
+    }
+
+    private static void table(List<JsonNode> rows, String... firstFields) {
+        List<String> fields = new ArrayList<>(List.of(firstFields));
+        fields.addAll(COUNTS);
+        Output.table(
+                System.out,
+                fields.stream()
+                        .map(each -> each.replace('_', ' ').toUpperCase(Locale.ROOT))
+                        .toList(),
+                rows.stream()
+                        .map(row -> fields.stream().map(field -> text(row.path(field))).toList())
+                        .toList());
+    }
+
+    /** A group id can contain control characters, which a terminal would interpret. */
+    private static String text(JsonNode value) {
+        return value.isNull() ? "-" : value.asString("").replaceAll("\\p{Cc}", "?");
+    }
+}

@@ -1,0 +1,174 @@
+package io.taffrail.kernel.balance;
+
+import io.taffrail.kernel.balance.RebalancePlan.Broker;
+import io.taffrail.kernel.balance.RebalancePlan.Partition;
+import io.taffrail.kernel.balance.RebalancePlan.Use;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The placement of all replicas while a plan is computed, and the constraints on changing it. */
+final class ReplicaLayout {
+
+    /** A broker and its load. */
+    static final class Host {
+        final int id;
+        final int rack;
+        final Use use;
+        final NavigableSet<Item> movable =
+                new TreeSet<>(
+                        Comparator.<Item>comparingLong(item -> item.bytes)
+                                .thenComparingInt(item -> item.order));
+        long freeBytes;
+        long bytes;
+        int count;
+        int leaders;
+
+        private Host(int id, int rack, Use use, long freeBytes) {
+            this.id = id;
+            this.rack = rack;
+            this.use = use;
+            this.freeBytes = freeBytes;
+        }
+    }
+
+    /** A partition and its planned replicas. */
+    static final class Item {
+        final Partition partition;
+        final long bytes;
+        final List<Host> hosts = new ArrayList<>(3);
+
+        /** Unique and scattered, so that partitions of equal size are taken from all topics. */
+        final int order;
+
+        private Item(Partition partition, long bytes, int index) {
+            this.partition = partition;
+            this.bytes = bytes;
+            this.order = index * 0x9E3779B9;
+        }
+
+        /** The replicas in that rack, not counting the one that moves. */
+        int inRack(int rack, @Nullable Host except) {
+            int count = 0;
+            for (Host host : hosts) {
+                count += host != except && host.rack == rack ? 1 : 0;
+            }
+            return count;
+        }
+
+        boolean fits(Host host) {
+            return !hosts.contains(host) && (bytes <= host.freeBytes || wasOn(host));
+        }
+
+        /** A move must not leave more replicas in the target rack than the source rack had. */
+        boolean mayMove(Host from, Host to) {
+            return inRack(to.rack, from) <= inRack(from.rack, from) && fits(to);
+        }
+
+        private boolean wasOn(Host host) {
+            return partition.replicas().contains(host.id);
+        }
+    }
+
+    final List<Host> open = new ArrayList<>();
+    final List<Item> items = new ArrayList<>();
+    private int searches;
+
+    ReplicaLayout(List<Broker> brokers, List<Partition> partitions) {
+        Map<String, Integer> racks = new HashMap<>();
+        Map<Integer, Host> hosts = new HashMap<>();
+        for (Broker broker : brokers) {
+            racks.putIfAbsent(broker.rack(), racks.size());
+            var host =
+                    new Host(
+                            broker.id(),
+                            racks.getOrDefault(broker.rack(), 0),
+                            broker.use(),
+                            Math.max(0, broker.freeBytes()));
+            hosts.put(host.id, host);
+            if (host.use == Use.OPEN) {
+                open.add(host);
+            }
+        }
+        for (Partition partition : partitions) {
+            var item = new Item(partition, partition.bytes(), items.size());
+            items.add(item);
+            for (int id : partition.replicas()) {
+                add(item, hosts.computeIfAbsent(id, _ -> new Host(id, -1, Use.LEAVING, 0)));
+            }
+        }
+    }
+
+    void add(Item item, Host host) {
+        item.hosts.add(host);
+        account(item, host, 1);
+    }
+
+    void remove(Item item, Host host) {
+        item.hosts.remove(host);
+        account(item, host, -1);
+    }
+
+    /** The new replica takes the position of the old one. */
+    void move(Item item, Host from, Host to) {
+        item.hosts.set(item.hosts.indexOf(from), to);
+        account(item, from, -1);
+        account(item, to, 1);
+    }
+
+    /** Restores the partition's original replicas. */
+    void restore(Item item, List<Host> hosts) {
+        item.hosts.forEach(host -> account(item, host, -1));
+        item.hosts.clear();
+        hosts.forEach(host -> add(item, host));
+    }
+
+    private static void account(Item item, Host host, int sign) {
+        host.count += sign;
+        host.bytes += sign * item.bytes;
+        host.freeBytes -= item.wasOn(host) ? 0 : sign * item.bytes;
+        if (sign < 0) {
+            host.movable.remove(item);
+        } else if (item.partition.isMovable()) {
+            host.movable.add(item);
+        }
+    }
+
+    /** The replica that may move between these brokers and is closest to that size, or null. */
+    @Nullable Item nearest(Host from, Host to, long bytes) {
+        if (from.movable.isEmpty()) {
+            return null;
+        }
+        Item key = key(from, bytes);
+        Item above = first(from.movable.tailSet(key, true), from, to);
+        Item below = first(from.movable.headSet(key, false).descendingSet(), from, to);
+        return above == null || (below != null && bytes - below.bytes < above.bytes - bytes)
+                ? below
+                : above;
+    }
+
+    /** The movable replicas up to that size, the largest first. */
+    NavigableSet<Item> upTo(Host host, long bytes) {
+        return host.movable.isEmpty()
+                ? host.movable
+                : host.movable.headSet(key(host, bytes), true).descendingSet();
+    }
+
+    private Item key(Host host, long bytes) {
+        return new Item(host.movable.first().partition, bytes, --searches);
+    }
+
+    private static @Nullable Item first(Iterable<Item> items, Host from, Host to) {
+        for (Item item : items) {
+            if (item.mayMove(from, to)) {
+                return item;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,190 @@
+package io.taffrail.protocol.access;
+
+import static io.taffrail.kernel.access.Operation.ALTER;
+import static io.taffrail.kernel.access.Operation.CREATE;
+import static io.taffrail.kernel.access.Operation.DELETE;
+import static io.taffrail.kernel.access.Operation.DESCRIBE;
+import static io.taffrail.kernel.access.Operation.DESCRIBE_CONFIGS;
+
+import io.taffrail.kernel.access.ResourceKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Authorizes CreateTopics, CreatePartitions and DeleteTopics. */
+final class TopicAccessRules {
+
+    private static final short DENIED = Errors.TOPIC_AUTHORIZATION_FAILED.code();
+    private static final int FIRST_VERSION_WITH_IDS = 6;
+
+    private TopicAccessRules() {}
+
+    static AuthorizationResult create(AuthorizationContext context) {
+        var request = context.request(CreateTopicsRequestData.class);
+        boolean hasClusterPermission = context.access().allowsOnCluster(CREATE);
+        AuthorizedParts<CreatableTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(),
+                        topic -> hasClusterPermission || context.allowsTopic(CREATE, topic.name()));
+        if (topics != null) {
+            topics.removeDeniedFrom(request.topics());
+        }
+        UnaryOperator<CreateTopicsResponseData> completed =
+                response -> {
+                    response.topics().forEach(topic -> hideSettings(context, topic));
+                    if (topics != null) {
+                        topics.rejected()
+                                .forEach(topic -> response.topics().add(denied(context, topic)));
+                    }
+                    return response;
+                };
+        return topics == null
+                ? AuthorizationResult.filtered(CreateTopicsResponseData.class, completed)
+                : AuthorizationResult.amended(
+                        topics.hasAllowed(),
+                        CreateTopicsResponseData.class,
+                        new CreateTopicsResponseData(),
+                        completed);
+    }
+
+    /** Permission to create a topic does not imply permission to read its configuration. */
+    private static void hideSettings(AuthorizationContext context, CreatableTopicResult topic) {
+        boolean isVisible = context.allowsTopic(DESCRIBE_CONFIGS, topic.name());
+        if (topic.errorCode() == Errors.NONE.code() && !isVisible) {
+            topic.setTopicConfigErrorCode(DENIED)
+                    .setNumPartitions(-1)
+                    .setReplicationFactor((short) -1)
+                    .setConfigs(List.of());
+        }
+    }
+
+    private static CreatableTopicResult denied(AuthorizationContext context, CreatableTopic topic) {
+        return new CreatableTopicResult()
+                .setName(topic.name())
+                .setErrorCode(DENIED)
+                .setErrorMessage(context.denialMessage(CREATE, ResourceKind.TOPIC, topic.name()));
+    }
+
+    static AuthorizationResult delete(AuthorizationContext context) {
+        if (context.access().allowsOnCluster(DELETE)) {
+            return AuthorizationResult.ALLOWED;
+        }
+        var request = context.request(DeleteTopicsRequestData.class);
+        return context.version() >= FIRST_VERSION_WITH_IDS
+                ? deleteStates(context, request)
+                : deleteNames(context, request);
+    }
+
+    private static AuthorizationResult deleteNames(
+            AuthorizationContext context, DeleteTopicsRequestData request) {
+        AuthorizedParts<String> names =
+                AuthorizedParts.of(request.topicNames(), name -> mayRequestDeletion(context, name));
+        if (names == null) {
+            return AuthorizationResult.ALLOWED;
+        }
+        request.setTopicNames(names.allowed());
+        List<DeletableTopicResult> denied =
+                names.rejected().stream().map(name -> denied(name, Uuid.ZERO_UUID)).toList();
+        return amended(names.hasAllowed(), denied);
+    }
+
+    private static AuthorizationResult deleteStates(
+            AuthorizationContext context, DeleteTopicsRequestData request) {
+        AuthorizedParts<DeleteTopicState> topics =
+                AuthorizedParts.of(
+                        request.topics(),
+                        topic -> {
+                            String name = context.nameOf(topic.name(), topic.topicId());
+                            return name == null || mayRequestDeletion(context, name);
+                        });
+        if (topics == null) {
+            return AuthorizationResult.ALLOWED;
+        }
+        request.setTopics(topics.allowed());
+        List<DeletableTopicResult> denied =
+                topics.rejected().stream().map(topic -> denied(context, topic)).toList();
+        return amended(topics.hasAllowed(), denied);
+    }
+
+    private static AuthorizationResult amended(
+            boolean isAnythingLeft, List<DeletableTopicResult> denied) {
+        return AuthorizationResult.amended(
+                isAnythingLeft,
+                DeleteTopicsResponseData.class,
+                new DeleteTopicsResponseData(),
+                response -> {
+                    response.responses().addAll(denied);
+                    return response;
+                });
+    }
+
+    /** As in Kafka, a caller who may describe a topic learns that it does not exist. */
+    private static boolean mayRequestDeletion(AuthorizationContext context, String name) {
+        return context.allowsTopic(DELETE, name)
+                || context.image().topic(name) == null && context.allowsTopic(DESCRIBE, name);
+    }
+
+    /**
+     * The name of a topic that was requested by id is returned only to callers who may describe it.
+     */
+    private static DeletableTopicResult denied(
+            AuthorizationContext context, DeleteTopicState topic) {
+        String name = context.nameOf(topic.name(), topic.topicId());
+        boolean isKnown =
+                topic.name() != null || name != null && context.allowsTopic(DESCRIBE, name);
+        return denied(isKnown ? name : null, topic.topicId());
+    }
+
+    private static DeletableTopicResult denied(@Nullable String name, Uuid id) {
+        return new DeletableTopicResult()
+                .setName(name)
+                .setTopicId(id)
+                .setErrorCode(DENIED)
+                .setErrorMessage(Errors.TOPIC_AUTHORIZATION_FAILED.message());
+    }
+
+    static AuthorizationResult createPartitions(AuthorizationContext context) {
+        var request = context.request(CreatePartitionsRequestData.class);
+        AuthorizedParts<CreatePartitionsTopic> topics =
+                AuthorizedParts.of(
+                        request.topics(), topic -> context.allowsTopic(ALTER, topic.name()));
+        if (topics == null) {
+            return AuthorizationResult.ALLOWED;
+        }
+        topics.removeDeniedFrom(request.topics());
+        return AuthorizationResult.amended(
+                topics.hasAllowed(),
+                CreatePartitionsResponseData.class,
+                new CreatePartitionsResponseData(),
+                response -> {
+                    var all = new ArrayList<>(response.results());
+                    topics.rejected()
+                            .forEach(topic ->
+                                    all.add(
+                                            new CreatePartitionsTopicResult()
+                                                    .setName(topic.name())
+                                                    .setErrorCode(DENIED)
+                                                    .setErrorMessage(
+                                                            context.denialMessage(
+                                                                    ALTER,
+                                                                    ResourceKind.TOPIC,
+                                                                    topic.name()))));
+                    return response.setResults(all);
+                });
+    }
+}

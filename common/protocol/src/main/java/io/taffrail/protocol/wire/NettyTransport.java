@@ -1,0 +1,67 @@
+package io.taffrail.protocol.wire;
+
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.AbstractEventExecutor;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Future;
+import io.taffrail.kernel.runtime.OwnProcess;
+import io.taffrail.kernel.runtime.WakeUps;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Selects the Netty transport: Linux's epoll where available, because it calls sendfile natively.
+ */
+public final class NettyTransport {
+
+    private NettyTransport() {}
+
+    public static EventLoopGroup group(int threads, String name) {
+        IoHandlerFactory handlers =
+                Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        var isStopRequested = new AtomicBoolean();
+        var group =
+                new MultiThreadIoEventLoopGroup(
+                        threads, new DefaultThreadFactory(name, true), handlers) {
+                    @Override
+                    public Future<?> shutdownGracefully(
+                            long quietPeriod, long timeout, TimeUnit unit) {
+                        isStopRequested.set(true);
+                        return super.shutdownGracefully(quietPeriod, timeout, unit);
+                    }
+                };
+        // A loop that has failed accepts no more work, although its thread may wait forever.
+        group.forEach(
+                loop -> OwnProcess.requireThread(name, loop::isShuttingDown, isStopRequested::get));
+        return group;
+    }
+
+    /** Queues the task. A loop that queues many wakes the network thread once for all of them. */
+    public static void execute(EventExecutor executor, Runnable task) {
+        if (executor instanceof AbstractEventExecutor loop && WakeUps.afterTask(loop)) {
+            loop.lazyExecute(task);
+        } else {
+            executor.execute(task);
+        }
+    }
+
+    public static Class<? extends ServerChannel> serverChannel() {
+        return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    }
+
+    public static Class<? extends SocketChannel> channel() {
+        return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
+    }
+}

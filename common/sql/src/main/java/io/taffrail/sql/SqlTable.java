@@ -1,0 +1,14 @@
+package io.taffrail.sql;
+
+/**
+ * A topic that a statement names.
+ *
+ * @param newest the type of its values in the newest schema
+ */
+record SqlTable(
+        String topic,
+        TopicLog log,
+        SqlValueType newest,
+        TypeDescriptions types,
+        TableColumns columns,
+        Warnings warnings) {}

@@ -1,0 +1,69 @@
+package io.taffrail.gateway.app.signin;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.CallerPermissions;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.ProxyErrors;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Identifies the caller before a request reaches an endpoint. While authentication is disabled, it
+ * only checks the rules, and Spring Security is not loaded.
+ */
+public final class HttpAuthenticationFilter extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+
+    private final transient BooleanSupplier isEnabled;
+    private final transient CallerPermissions permissions;
+    private final transient CallerAccess anonymous;
+    private final transient Supplier<Filter> security;
+    private final transient Predicate<HttpServletRequest> isTooEarly;
+
+    /**
+     * @param isEnabled whether the current rules enable authentication
+     * @param security supplies the Spring Security filters, which it creates once
+     */
+    HttpAuthenticationFilter(
+            BooleanSupplier isEnabled,
+            CallerPermissions permissions,
+            Supplier<Filter> security,
+            Predicate<HttpServletRequest> isTooEarly) {
+        this.isTooEarly = isTooEarly;
+        this.isEnabled = isEnabled;
+        this.permissions = permissions;
+        this.anonymous = permissions.anonymous("");
+        this.security = security;
+    }
+
+    @Override
+    protected void doFilter(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        boolean isEnabledNow = isEnabled.getAsBoolean();
+        if (isEnabledNow && isTooEarly.test(request)) {
+            ProxyErrors.respondByPath(
+                    request,
+                    response,
+                    new AuthenticationUnavailableException("this node has not loaded the users yet")
+                            .problem());
+        } else if (isEnabledNow) {
+            security.get().doFilter(request, response, chain);
+        } else {
+            HttpCall.setCaller(
+                    request,
+                    permissions.hasQuotas()
+                            ? anonymous.withClientId(HttpCall.clientId(request))
+                            : anonymous);
+            chain.doFilter(request, response);
+        }
+    }
+}

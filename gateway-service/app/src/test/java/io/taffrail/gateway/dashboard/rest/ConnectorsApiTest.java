@@ -1,0 +1,141 @@
+package io.taffrail.gateway.dashboard.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.taffrail.gateway.app.GatewayProperties;
+import io.taffrail.gateway.app.MemoryGateway;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The dashboard's connectors, with a mock Kafka Connect worker. */
+class ConnectorsApiTest {
+
+    private static final String CONNECTORS =
+            """
+            {"orders":{
+              "status":{"name":"orders","connector":{"state":"RUNNING","worker_id":"w1:8083"},"type":"sink",
+                "tasks":[{"id":0,"state":"FAILED","worker_id":"w1:8083","trace":"ConnectException: no folder"},
+                {"id":1,"state":"FAILED","worker_id":"w1:8083","trace":"Login with s3cret failed"}]},
+              "info":{"config":{"connector.class":"FileStreamSink","connection.password":"s3cret"}}}}
+            """;
+
+    private static final String SILENT = "/silent";
+
+    private static final List<String> requests = new CopyOnWriteArrayList<>();
+    private static HttpServer worker;
+    private static String address;
+    private static MemoryGateway gateway;
+    private static HttpClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        worker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        worker.createContext(
+                "/",
+                exchange -> {
+                    if (exchange.getRequestURI().getPath().startsWith(SILENT)) {
+                        // Close without a response.
+                        exchange.close();
+                        return;
+                    }
+                    String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+                    requests.add(
+                            request + " " + exchange.getRequestHeaders().getFirst("Authorization"));
+                    boolean isKnown = !request.contains("other");
+                    byte[] response =
+                            (isKnown ? CONNECTORS : "{\"message\":\"Unknown connector other\"}")
+                                    .getBytes(StandardCharsets.UTF_8);
+                    exchange.sendResponseHeaders(isKnown ? 200 : 404, response.length);
+                    exchange.getResponseBody().write(response);
+                    exchange.close();
+                });
+        worker.start();
+        address = "127.0.0.1:" + worker.getAddress().getPort();
+        gateway =
+                MemoryGateway.start(
+                        Map.of(
+                                "taffrail.gateway.connect-url",
+                                "http://a:b@" + address + "/,http://" + address + SILENT));
+        client = HttpClient.newHttpClient();
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        gateway.close();
+        worker.stop(0);
+    }
+
+    private static HttpResponse<String> send(String method, String path) throws Exception {
+        var request =
+                HttpRequest.newBuilder(gateway.uri(path))
+                        .method(method, BodyPublishers.noBody())
+                        .build();
+        return client.send(request, BodyHandlers.ofString());
+    }
+
+    @Test
+    void connectorsAndFailuresAreShownWithoutSettings() throws Exception {
+        String response = send("GET", "/ui/v1/connectors").body();
+        JsonNode clusters = JsonMapper.shared().readTree(response).path("clusters");
+
+        assertThat(response)
+                .contains("Login with (hidden) failed")
+                .doesNotContain("s3cret", "connection.password", "a:b");
+        JsonNode orders = clusters.path(0).path("connectors").path(0);
+        assertThat(orders.path("plugin").asString()).isEqualTo("FileStreamSink");
+        assertThat(orders.path("tasks").path(0).path("trace").asString())
+                .isEqualTo("ConnectException: no folder");
+        assertThat(clusters.path(1).path("problem").asString())
+                .contains("no Kafka Connect worker is responding at http://" + address + SILENT);
+        assertThat(requests).allMatch(each -> each.endsWith(" Basic YTpi"));
+        assertThat(send("GET", "/ui/v1/session").body()).contains("\"hasConnect\":true");
+    }
+
+    @Test
+    void aChangeGoesOnlyToTheConfiguredClusterWithThatIndex() throws Exception {
+        String path = "/ui/v1/connectors/0?connector=or%2Fders&change=RESTART_FAILED";
+
+        assertThat(send("POST", path).statusCode()).isEqualTo(204);
+        assertThat(requests)
+                .anyMatch(each ->
+                        each.startsWith(
+                                "POST /connectors/or%2Fders/restart?includeTasks=true&onlyFailed=true"));
+        assertThat(send("POST", "/ui/v1/connectors/0?connector=other&change=PAUSE"))
+                .satisfies(
+                        rejected -> assertThat(rejected.statusCode()).isEqualTo(404),
+                        rejected ->
+                                assertThat(rejected.body()).contains("Unknown connector other"));
+        assertThat(send("POST", "/ui/v1/connectors/2?connector=orders&change=PAUSE").body())
+                .contains("Connect cluster 2 does not exist");
+    }
+
+    /** The Compose file passes the variable on, whether it is set or not. */
+    @Test
+    void anEmptyValueIsNotAnAddress() {
+        var source = new MapConfigurationPropertySource(Map.of("taffrail.gateway.connect-url", ""));
+
+        assertThat(
+                        new Binder(source)
+                                .bindOrCreate("taffrail.gateway", GatewayProperties.class)
+                                .connectUrl())
+                .isEmpty();
+    }
+}

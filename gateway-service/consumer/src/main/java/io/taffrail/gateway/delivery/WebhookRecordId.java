@@ -1,0 +1,4 @@
+package io.taffrail.gateway.delivery;
+
+/** A record of a webhook's topic. */
+public record WebhookRecordId(int partition, long offset) {}

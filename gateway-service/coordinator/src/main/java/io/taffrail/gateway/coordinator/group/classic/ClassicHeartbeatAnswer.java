@@ -1,6 +1,0 @@
-package io.taffrail.gateway.coordinator.group.classic;
-
-/** The response to a heartbeat that requires no action. */
-public enum ClassicHeartbeatAnswer {
-    AND_WELL
-}

@@ -1,0 +1,13 @@
+package io.taffrail.gateway.access;
+
+import io.taffrail.gateway.link.CallResult;
+
+/** Authenticates a token or key that arrives in a frame, since browsers cannot set its header. */
+@FunctionalInterface
+public interface TokenAuthenticator {
+
+    /**
+     * @param host the address that the socket comes from
+     */
+    CallResult<CallerAccess> of(String token, String host);
+}

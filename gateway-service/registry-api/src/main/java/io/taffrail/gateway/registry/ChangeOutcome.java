@@ -1,0 +1,11 @@
+package io.taffrail.gateway.registry;
+
+import io.taffrail.schema.rules.RegistryException;
+
+/** The outcome of a change: its result, or a rejection. */
+sealed interface ChangeOutcome<T> {
+
+    record Done<T>(T answer) implements ChangeOutcome<T> {}
+
+    record Rejected<T>(RegistryException refusal) implements ChangeOutcome<T> {}
+}

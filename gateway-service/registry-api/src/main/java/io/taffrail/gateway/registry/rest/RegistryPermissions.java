@@ -1,0 +1,92 @@
+package io.taffrail.gateway.registry.rest;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.schema.TopicSubjects;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.Subject;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the permissions on a subject from those on its topic: a user who may write records may
+ * register their schemas. Kafka has no separate permission for schemas.
+ */
+final class RegistryPermissions {
+
+    private RegistryPermissions() {}
+
+    /** Any authenticated user may read schemas by id, which is needed to read records. */
+    static void requireUser(CallerAccess caller) {
+        Rejection rejection = caller.authenticationError();
+        if (rejection == null && caller.scope() != null) {
+            rejection =
+                    new Rejection(
+                            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                            "a browser token is valid only for the records of its topic");
+        }
+        reject(rejection);
+    }
+
+    /**
+     * Also records the subject for the audit trail, with its context and after resolving an alias.
+     *
+     * @param subject null for the whole registry
+     */
+    static void require(RegistryRequest request, Operation operation, @Nullable String subject) {
+        HttpCall call = request.call();
+        if (subject == null || Subject.parse(subject).name().isEmpty()) {
+            call.require(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
+        } else {
+            PlanRequest.markTarget(call.request(), subject);
+            reject(denial(request, operation, subject, () -> null));
+        }
+    }
+
+    /** Checks a registration again, now that its schema is known. */
+    static void requireFor(
+            RegistryRequest request, String subject, Supplier<@Nullable RegisteredSchema> added) {
+        reject(denial(request, Operation.WRITE, subject, added));
+    }
+
+    /** A reference reveals the schema and prevents its deletion. */
+    static void requireVisible(RegistryRequest request, String subject) {
+        reject(denial(request, Operation.DESCRIBE, subject, () -> null));
+    }
+
+    static boolean maySee(RegistryRequest request, String subject) {
+        return denial(request, Operation.DESCRIBE, subject, () -> null) == null;
+    }
+
+    private static @Nullable Rejection denial(
+            RegistryRequest request,
+            Operation operation,
+            String subject,
+            Supplier<@Nullable RegisteredSchema> added) {
+        CallerAccess caller = request.call().caller();
+        String own = TopicSubjects.topicOf(subject);
+        Rejection rejection = caller.rejection(operation, ResourceKind.TOPIC, own);
+        if (rejection == null || caller.now().isDenied(operation, ResourceKind.TOPIC, own)) {
+            return rejection;
+        }
+        boolean mayBeShared = operation == Operation.DESCRIBE || operation == Operation.WRITE;
+        return request.registry().topicsOf(subject, mayBeShared, added.get()).stream()
+                        .anyMatch(
+                                topic -> caller.now().allows(operation, ResourceKind.TOPIC, topic))
+                ? null
+                : rejection;
+    }
+
+    private static void reject(@Nullable Rejection rejection) {
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
+        }
+    }
+}

@@ -1,0 +1,320 @@
+package io.taffrail.schema.format;
+
+import io.apicurio.registry.rules.compatibility.jsonschema.JsonSchemaDiffLibrary;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.everit.json.schema.ArraySchema;
+import org.everit.json.schema.CombinedSchema;
+import org.everit.json.schema.ConditionalSchema;
+import org.everit.json.schema.ConstSchema;
+import org.everit.json.schema.EmptySchema;
+import org.everit.json.schema.EnumSchema;
+import org.everit.json.schema.FalseSchema;
+import org.everit.json.schema.NotSchema;
+import org.everit.json.schema.NullSchema;
+import org.everit.json.schema.NumberSchema;
+import org.everit.json.schema.ObjectSchema;
+import org.everit.json.schema.ReferenceSchema;
+import org.everit.json.schema.Schema;
+import org.everit.json.schema.ValidationException;
+import org.json.JSONObject;
+
+/**
+ * Finds values that one JSON Schema allows and another rejects. Apicurio's comparison checks
+ * individual constraints, such as lengths and ranges. It rejects a field that becomes nullable, and
+ * accepts a change from {@code oneOf} to {@code anyOf} without looking inside, so this class
+ * traverses combinations, objects and arrays itself. An instance compares one pair of schemas.
+ */
+final class JsonIncompatibilities {
+
+    private static final int PAIRS_MAX = 50_000;
+    private static final int DEPTH_MAX = 150;
+    private static final int SHOWN_MAX = 100;
+    private static final int REFERENCES_MAX = 100;
+
+    /** An incompatibility and its location in the schemas. */
+    record Incompatibility(String location, String reason) {
+
+        Incompatibility within(String outer) {
+            return new Incompatibility(outer + location, reason);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Value equality would compare the schemas recursively.
+    private record Pair(Schema writer, Schema reader) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Pair(Schema write, Schema read)
+                    && write == writer
+                    && read == reader;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * System.identityHashCode(writer) + System.identityHashCode(reader);
+        }
+    }
+
+    private final Map<Pair, List<Incompatibility>> known = new HashMap<>();
+    private int depth;
+
+    List<String> between(Schema reader, Schema writer) {
+        return compare(writer, reader).stream()
+                .map(each -> (each.location.isEmpty() ? "/" : each.location) + ": " + each.reason)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    List<Incompatibility> compare(Schema given, Schema wanted) {
+        Schema writer = target(given);
+        Schema reader = target(wanted);
+        if (writer == reader || writer instanceof FalseSchema || reader instanceof EmptySchema) {
+            return List.of();
+        }
+        Pair pair = new Pair(writer, reader);
+        List<Incompatibility> found = known.get(pair);
+        if (found != null) {
+            return found;
+        }
+        if (known.size() >= PAIRS_MAX || depth >= DEPTH_MAX) {
+            return List.of(
+                    new Incompatibility(
+                            "", "the schemas are too large or too deeply nested to compare"));
+        }
+        // A recursive schema reaches this pair again.
+        known.put(pair, List.of());
+        depth++;
+        found = find(writer, reader).stream().distinct().limit(SHOWN_MAX).toList();
+        depth--;
+        known.put(pair, found);
+        return found;
+    }
+
+    private static Schema target(Schema schema) {
+        Schema target = schema;
+        for (int i = 0; i < REFERENCES_MAX; i++) {
+            if (!(target instanceof ReferenceSchema reference)
+                    || reference.getReferredSchema() == null) {
+                return target;
+            }
+            target = reference.getReferredSchema();
+        }
+        return target;
+    }
+
+    private List<Incompatibility> find(Schema writer, Schema reader) {
+        if (reader instanceof CombinedSchema all && isAll(all)) {
+            return all.getSubschemas().stream()
+                    .flatMap(each -> compare(writer, each).stream())
+                    .toList();
+        }
+        if (writer instanceof CombinedSchema any && !isAll(any)) {
+            return any(any, reader);
+        }
+        if (writer instanceof CombinedSchema all) {
+            return fewest(all.getSubschemas().stream().map(each -> compare(each, reader)).toList());
+        }
+        if (writer instanceof EnumSchema values) {
+            return values.getPossibleValuesAsList().stream()
+                    .map(each -> ConstSchema.builder().permittedValue(each).build())
+                    .flatMap(each -> compare(each, reader).stream())
+                    .toList();
+        }
+        if (reader instanceof CombinedSchema any) {
+            List<List<Incompatibility>> each =
+                    any.getSubschemas().stream().map(type -> compare(writer, type)).toList();
+            return each.stream().anyMatch(List::isEmpty) ? List.of() : otherType(writer, reader);
+        }
+        if (writer instanceof ConstSchema value) {
+            return value(value.getPermittedValue(), reader);
+        }
+        if (writer instanceof NullSchema
+                && (reader instanceof EnumSchema || reader instanceof ConstSchema)) {
+            return value(JSONObject.NULL, reader);
+        }
+        return writer.getClass() == reader.getClass()
+                ? sameType(writer, reader)
+                : otherType(writer, reader);
+    }
+
+    private List<Incompatibility> sameType(Schema writer, Schema reader) {
+        if (writer instanceof ObjectSchema from && reader instanceof ObjectSchema to) {
+            List<Incompatibility> found =
+                    new ArrayList<>(rules(JsonContent.rulesOf(from), JsonContent.rulesOf(to)));
+            found.addAll(parts(JsonContent.parts(from, to)));
+            found.addAll(required(from, to));
+            return found;
+        }
+        if (writer instanceof ArraySchema from && reader instanceof ArraySchema to) {
+            List<Incompatibility> found =
+                    new ArrayList<>(rules(JsonContent.rulesOf(from), JsonContent.rulesOf(to)));
+            found.addAll(parts(JsonContent.parts(from, to)));
+            found.addAll(counts(from, to));
+            return found;
+        }
+        if (writer instanceof NotSchema from && reader instanceof NotSchema to) {
+            // The reader may forbid less, but not more.
+            return compare(to.getMustNotMatch(), from.getMustNotMatch()).isEmpty()
+                    ? List.of()
+                    : List.of(
+                            new Incompatibility(
+                                    "/not", "the reader is more restrictive than the writer"));
+        }
+        if (writer instanceof ConditionalSchema from && reader instanceof ConditionalSchema to) {
+            return parts(JsonContent.parts(from, to));
+        }
+        return rules(writer, reader);
+    }
+
+    private List<Incompatibility> parts(List<JsonContent.Part> parts) {
+        return parts.stream()
+                .flatMap(part ->
+                        compare(part.writer(), part.reader()).stream()
+                                .map(each -> each.within(part.location())))
+                .toList();
+    }
+
+    private static List<Incompatibility> required(ObjectSchema writer, ObjectSchema reader) {
+        List<Incompatibility> found = new ArrayList<>();
+        for (String name : reader.getRequiredProperties()) {
+            Schema property = reader.getPropertySchemas().get(name);
+            boolean hasDefault = property != null && target(property).hasDefaultValue();
+            if (!writer.getRequiredProperties().contains(name) && !hasDefault) {
+                found.add(
+                        new Incompatibility(
+                                "/required",
+                                "the reader requires "
+                                        + name
+                                        + ", which the writer may omit: give it a default"));
+            }
+        }
+        return found;
+    }
+
+    private static List<Incompatibility> counts(ArraySchema writer, ArraySchema reader) {
+        if (reader.getContainedItemSchema() == null) {
+            return List.of();
+        }
+        ContainsCount before = ContainsCount.of(writer);
+        ContainsCount after = ContainsCount.of(reader);
+        List<Incompatibility> found = new ArrayList<>();
+        if (after.min() > before.min()) {
+            found.add(
+                    new Incompatibility(
+                            "/minContains",
+                            "the reader has " + after.min() + ", the writer " + before.min()));
+        }
+        if (after.max() < before.max()) {
+            found.add(
+                    new Incompatibility(
+                            "/maxContains",
+                            "the reader has "
+                                    + after.max()
+                                    + ", the writer "
+                                    + (before.max() == ContainsCount.UNLIMITED
+                                            ? "nothing"
+                                            : before.max())));
+        }
+        return found;
+    }
+
+    private static boolean isAll(CombinedSchema combined) {
+        return combined.getCriterion().equals(CombinedSchema.ALL_CRITERION);
+    }
+
+    /** Compares each alternative that the writer may use. */
+    private List<Incompatibility> any(CombinedSchema writer, Schema reader) {
+        boolean mayMatchSeveral =
+                writer.getCriterion().equals(CombinedSchema.ANY_CRITERION)
+                        && reader instanceof CombinedSchema one
+                        && one.getCriterion().equals(CombinedSchema.ONE_CRITERION)
+                        && writer.getSubschemas().size() > 1
+                        && !areOfDifferentKinds(one.getSubschemas());
+        if (mayMatchSeveral) {
+            return List.of(
+                    new Incompatibility(
+                            "",
+                            "the reader has oneOf, the writer anyOf: values may match several alternatives"));
+        }
+        return writer.getSubschemas().stream()
+                .flatMap(each -> compare(each, reader).stream())
+                .toList();
+    }
+
+    /** If so, no value can match two of them. */
+    private static boolean areOfDifferentKinds(Collection<Schema> schemas) {
+        return schemas.stream().map(each -> target(each).getClass()).distinct().count()
+                        == schemas.size()
+                && schemas.stream().noneMatch(each -> target(each) instanceof CombinedSchema);
+    }
+
+    private static List<Incompatibility> fewest(List<List<Incompatibility>> each) {
+        return each.stream().min(Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    /**
+     * Checks whether the reader accepts a single value. Only a reader without subschemas is
+     * evaluated, because others could take unbounded time.
+     */
+    private static List<Incompatibility> value(Object value, Schema reader) {
+        boolean isEvaluated =
+                !(reader instanceof ObjectSchema
+                        || reader instanceof ArraySchema
+                        || reader instanceof NotSchema
+                        || reader instanceof ConditionalSchema);
+        try {
+            if (isEvaluated) {
+                reader.validate(JSONObject.wrap(value));
+                return List.of();
+            }
+        } catch (ValidationException e) {
+            // Rejected.
+        }
+        return List.of(
+                new Incompatibility(
+                        "",
+                        "the reader has "
+                                + JsonContent.describe(reader)
+                                + ", which does not accept "
+                                + ValueMismatch.truncate(String.valueOf(value))));
+    }
+
+    private static List<Incompatibility> otherType(Schema writer, Schema reader) {
+        return List.of(
+                new Incompatibility(
+                        "",
+                        "the reader has "
+                                + JsonContent.describe(reader)
+                                + ", the writer "
+                                + JsonContent.describe(writer)));
+    }
+
+    private static List<Incompatibility> rules(Schema writer, Schema reader) {
+        if (writer instanceof NumberSchema from
+                && reader instanceof NumberSchema to
+                && to.requiresInteger()
+                && !from.requiresInteger()) {
+            return otherType(writer, reader);
+        }
+        return JsonSchemaDiffLibrary.findDifferences(writer, reader)
+                .getIncompatibleDifferences()
+                .stream()
+                .map(each ->
+                        new Incompatibility(
+                                each.getPathUpdated(),
+                                "the reader has "
+                                        + value(each.getSubSchemaUpdated())
+                                        + ", the writer "
+                                        + value(each.getSubSchemaOriginal())))
+                .toList();
+    }
+
+    private static String value(String text) {
+        return text.equals("null") ? "nothing" : ValueMismatch.truncate(text);
+    }
+}
