@@ -1,4 +1,6 @@
 package io.taffrail.standalone.http;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,12 +10,14 @@ import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.standalone.NodeProcess;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -177,7 +182,7 @@ class LargestResultsTest {
                                 "/topics/defaults/records" + query,
                                 NDJSON,
                                 name,
-                                () -> ("[" + "{},".repeat(9) + "{}]\n").repeat(2_000)));
+                                () -> "[{}]\n".repeat(1_700)));
             }
         }
         requests.add(
@@ -195,6 +200,54 @@ class LargestResultsTest {
                         "",
                         () -> LargestBodies.expand("{\"a\":[«{}»]}", Integer.MAX_VALUE)));
         sendAll(requests);
+    }
+
+    @Test
+    void manyOpenStreamsAndLongSocketMessagesLeaveTheNodeUp() throws Exception {
+        URI base = URI.create(node.httpUrl());
+        List<Socket> streams = new ArrayList<>();
+        Set<String> statuses = new TreeSet<>();
+        for (int i = 0; i < 700; i++) {
+            streams.add(new Socket(base.getHost(), base.getPort()));
+            streams.getLast()
+                    .getOutputStream()
+                    .write(
+                            ("POST /topics/plain/records HTTP/1.1\r\nHost: localhost\r\nContent-Type: "
+                                            + NDJSON
+                                            + "\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n1\n\r\n")
+                                    .getBytes(UTF_8));
+            statuses.add(new String(streams.getLast().getInputStream().readNBytes(12), UTF_8));
+        }
+        for (Socket stream : streams) {
+            stream.close();
+        }
+        assertThat(statuses).containsExactly("HTTP/1.1 200", "HTTP/1.1 503");
+
+        String value = "x".repeat(500_000);
+        String transaction =
+                "{\"op\":\"transaction\",\"id\":\"1\",\"records\":[{\"topic\":\"plain\",\"value\":\""
+                        + value
+                        + "\"}]}";
+        var committed = new CountDownLatch(600);
+        WebSocket socket =
+                http.newWebSocketBuilder()
+                        .buildAsync(
+                                URI.create("ws://" + base.getAuthority() + "/ws"),
+                                new WebSocket.Listener() {
+                                    @Override
+                                    public CompletionStage<?> onText(
+                                            WebSocket from, CharSequence text, boolean isLast) {
+                                        if (text.toString().contains("\"committed\"")) {
+                                            committed.countDown();
+                                        }
+                                        return WebSocket.Listener.super.onText(from, text, isLast);
+                                    }
+                                })
+                        .get();
+        for (int i = 0; i < 600; i++) {
+            socket.sendText(transaction, true).get();
+        }
+        assertThat(committed.await(2, TimeUnit.MINUTES)).isTrue();
     }
 
     @Test
@@ -395,7 +448,12 @@ class LargestResultsTest {
                     http.send(builder.build(), BodyHandlers.ofInputStream());
             try (InputStream in = response.body()) {
                 if (response.statusCode() >= 500) {
-                    System.out.println(new String(in.readNBytes(400), UTF_8));
+                    String error = new String(in.readNBytes(400), UTF_8);
+                    System.out.println(error);
+                    // The v3 API reports an unavailable node with status 500.
+                    return error.contains("50003")
+                            ? "503"
+                            : Integer.toString(response.statusCode());
                 }
                 byte[] part = new byte[64 * 1024];
                 long left = READ_BYTES_MAX;

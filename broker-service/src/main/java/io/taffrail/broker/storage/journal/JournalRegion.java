@@ -88,13 +88,13 @@ final class JournalRegion {
         try {
             // Grow gradually, so that a rarely used journal stays small.
             int step = Math.min(preparedBytes, GROWTH_BYTES_MAX);
-            growTo(Math.clamp(preparedBytes + step, neededBytes, capacityBytes));
+            resize(Math.clamp(preparedBytes + step, neededBytes, capacityBytes));
         } catch (DiskFullException e) {
-            growTo(neededBytes);
+            resize(neededBytes);
         }
     }
 
-    private void growTo(int sizeBytes) throws IOException {
+    private void resize(int sizeBytes) throws IOException {
         long before = file.size();
         try {
             for (long at = before; at < sizeBytes; at += ZEROS.capacity()) {

@@ -31,6 +31,8 @@ final class GatewayMeters {
         MemoryMeters.register(meters, "http_bodies", requestMemory.held());
         MemoryMeters.register(meters, "http_writes", requestMemory.sending());
         MemoryMeters.register(meters, "http_reads", requestMemory.reading());
+        MemoryMeters.register(meters, "http_arriving", requestMemory.arriving());
+        MemoryMeters.register(meters, "http_atomic_writes", requestMemory.atomic());
         Gauge.builder("taffrail.websocket.sessions", sockets, OpenSockets::count)
                 .description("Open WebSockets")
                 .register(meters);

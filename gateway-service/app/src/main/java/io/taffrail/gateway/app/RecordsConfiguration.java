@@ -141,6 +141,7 @@ class RecordsConfiguration {
             TransactionPool transactions,
             KeyedSender keyed,
             BodyReader bodies,
+            HttpStreams streams,
             RecordsIn recordsIn) {
         return new WritePipeline(
                 topics,
@@ -149,6 +150,7 @@ class RecordsConfiguration {
                 transactions,
                 keyed,
                 bodies,
+                streams,
                 recordsIn.counter()::increment);
     }
 

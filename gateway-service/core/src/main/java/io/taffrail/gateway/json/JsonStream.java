@@ -27,10 +27,10 @@ public final class JsonStream {
     private boolean isInString;
     private boolean isEscaped;
 
-    /** Called before the buffer grows for a large object. */
+    /** Called before the buffer grows for a large object, and when it has shrunk again. */
     @FunctionalInterface
     public interface Growth {
-        void growTo(int bytes) throws InterruptedException;
+        void resize(int bytes) throws InterruptedException;
     }
 
     /** The input is not a complete object. The rest of the stream cannot be read. */
@@ -159,8 +159,11 @@ public final class JsonStream {
             end -= start;
             start = 0;
         }
-        if (end == buffer.length) {
-            growth.growTo(2 * buffer.length);
+        if (end == 0 && buffer.length > READ_BYTES) {
+            buffer = new byte[READ_BYTES];
+            growth.resize(READ_BYTES);
+        } else if (end == buffer.length) {
+            growth.resize(2 * buffer.length);
             buffer = Arrays.copyOf(buffer, 2 * buffer.length);
         }
         int count = in.read(buffer, end, buffer.length - end);

@@ -10,11 +10,12 @@ import java.util.stream.Stream;
  */
 public final class RequestMemory {
 
-    /** A quarter is for sending, an eighth for reading, and the rest is off-heap. */
+    /** Sending, reading and atomic writes use the heap. The rest is off-heap. */
     private static final int SENDING_PART = 4;
 
     private static final int READING_PART = 8;
-    private static final int ARRIVING_PART = 6;
+    private static final int ARRIVING_PART = 8;
+    private static final int ATOMIC_PART = 10;
 
     private static final int HELD_SMALL_BYTES = 256 * 1024;
     private static final int HEAP_SMALL_BYTES = 1024 * 1024;
@@ -28,6 +29,7 @@ public final class RequestMemory {
     private final MemoryBudget slow;
     private final MemoryBudget sending;
     private final MemoryBudget reading;
+    private final MemoryBudget atomic;
     private final ChunkPool chunks;
 
     /**
@@ -37,7 +39,9 @@ public final class RequestMemory {
         long sendingBytes = bytesMax / SENDING_PART;
         long readingBytes = bytesMax / READING_PART;
         long arrivingBytes = bytesMax / ARRIVING_PART;
-        long heldBytes = bytesMax - sendingBytes - readingBytes - arrivingBytes;
+        long atomicBytes = bytesMax / ATOMIC_PART;
+        long heldBytes = bytesMax - sendingBytes - readingBytes - arrivingBytes - atomicBytes;
+        this.atomic = new MemoryBudget(atomicBytes, 0, WAITING_MAX, WAIT_MS);
         this.arriving = new MemoryBudget(arrivingBytes, 0, 0, 0);
         this.slow = new MemoryBudget(heldBytes / 2, HELD_SMALL_BYTES, WAITING_MAX / 2, WAIT_MS);
         this.held = new MemoryBudget(heldBytes, HELD_SMALL_BYTES, WAITING_MAX, WAIT_MS);
@@ -79,6 +83,14 @@ public final class RequestMemory {
         return reading;
     }
 
+    /**
+     * For the records of atomic writes, until they are committed. A request that holds this memory
+     * must not wait for {@link #sending}.
+     */
+    public MemoryBudget atomic() {
+        return atomic;
+    }
+
     public long bytesMax() {
         return sum(MemoryBudget::bytesMax);
     }
@@ -98,6 +110,6 @@ public final class RequestMemory {
     }
 
     private long sum(ToLongFunction<MemoryBudget> number) {
-        return Stream.of(held, arriving, sending, reading).mapToLong(number).sum();
+        return Stream.of(held, arriving, sending, reading, atomic).mapToLong(number).sum();
     }
 }

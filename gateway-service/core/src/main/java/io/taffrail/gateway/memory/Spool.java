@@ -2,6 +2,7 @@ package io.taffrail.gateway.memory;
 
 import io.taffrail.gateway.keys.IndexSpace;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayDeque;
@@ -134,6 +135,20 @@ public final class Spool {
             for (int done = 0; done < length; ) {
                 done += appendToPage(bytes, from + done, length - done);
             }
+        }
+
+        public OutputStream asOutput() {
+            return new OutputStream() {
+                @Override
+                public void write(int oneByte) throws Overflow {
+                    append(new byte[] {(byte) oneByte}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int from, int length) throws Overflow {
+                    append(bytes, from, length);
+                }
+            };
         }
 
         private int appendToPage(byte[] bytes, int from, int length) throws Overflow {

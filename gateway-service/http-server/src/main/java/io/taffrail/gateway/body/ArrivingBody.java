@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A long body that is being received. It takes memory as its bytes arrive. If it cannot grow, it
  * waits once for its whole length, so partly received bodies cannot deadlock. Slow bodies then wait
- * for each other first. The memory of a silent client is taken back when other requests wait for
- * it. Guarded by itself.
+ * for each other first. The memory of an idle client is reclaimed when other requests wait for it.
+ * Guarded by itself.
  */
 final class ArrivingBody {
 
@@ -23,7 +23,7 @@ final class ArrivingBody {
      * In seconds. Shorter than a request's wait for memory, so that waiting requests get the
      * reclaimed memory.
      */
-    static final int SILENT_TICKS_MAX = 15;
+    static final int IDLE_TICKS_MAX = 15;
 
     /** A body that has been arriving for longer is slow. */
     private static final long FAST_MS = 200;
@@ -34,7 +34,7 @@ final class ArrivingBody {
     private final LongSupplier elapsedMs;
     private @Nullable ReservedMemory slowShare;
     private boolean isReserved;
-    private int silentTicks;
+    private int idleTicks;
     private boolean isReclaimed;
 
     /** False while it waits for memory, and after its end. */
@@ -51,10 +51,10 @@ final class ArrivingBody {
     }
 
     /**
-     * @throws ProblemException when it gets no memory, or its memory was taken back
+     * @throws ProblemException when it gets no memory, or its memory was reclaimed
      */
-    void append(byte[] bytes, int length) throws InterruptedException {
-        while (!appendAtOnce(bytes, length)) {
+    void append(byte[] bytes, int from, int length) throws InterruptedException {
+        while (!tryAppend(bytes, from, length)) {
             if (elapsedMs.getAsLong() > FAST_MS) {
                 slowShare = orProblem(memory.slow().take(expectedBytes));
             }
@@ -66,12 +66,12 @@ final class ArrivingBody {
         }
     }
 
-    private synchronized boolean appendAtOnce(byte[] bytes, int length) {
+    private synchronized boolean tryAppend(byte[] bytes, int from, int length) {
         requireMemory();
-        silentTicks = 0;
+        idleTicks = 0;
         isReceiving = isReserved || held.growIn(memory.arriving(), held.size() + length);
         if (isReceiving) {
-            held.append(bytes, 0, length);
+            held.append(bytes, from, length);
         }
         return isReceiving;
     }
@@ -96,7 +96,7 @@ final class ArrivingBody {
                             "too-slow",
                             "Too slow",
                             "the client sent nothing for "
-                                    + SILENT_TICKS_MAX
+                                    + IDLE_TICKS_MAX
                                     + " s while other requests were waiting for the memory of its body: send it again, or in parts",
                             true));
         }
@@ -108,8 +108,8 @@ final class ArrivingBody {
      * @param hasWaiters whether other requests are waiting for memory
      */
     synchronized void tick(boolean hasWaiters) {
-        silentTicks++;
-        if (silentTicks > SILENT_TICKS_MAX && hasWaiters && isReceiving) {
+        idleTicks++;
+        if (idleTicks > IDLE_TICKS_MAX && hasWaiters && isReceiving) {
             isReclaimed = true;
             end();
             held.close();

@@ -261,13 +261,7 @@ public final class BodyReader {
         if (n < 0) {
             return;
         }
-        var arrivingBody =
-                new ArrivingBody(
-                        memory,
-                        held,
-                        expectedBytes,
-                        () -> (clock.nanoTime() - startNs) / 1_000_000);
-        arriving.add(arrivingBody);
+        ArrivingBody arrivingBody = start(held, expectedBytes, startNs);
         try {
             fillRemainder(arrivingBody, body, part, n);
         } finally {
@@ -278,12 +272,61 @@ public final class BodyReader {
         held.trim();
     }
 
+    private ArrivingBody start(HeldBytes held, long expectedBytes, long startNs) {
+        var body =
+                new ArrivingBody(
+                        memory,
+                        held,
+                        expectedBytes,
+                        () -> (clock.nanoTime() - startNs) / 1_000_000);
+        arriving.add(body);
+        return body;
+    }
+
+    /** Starts a WebSocket message of at most that length, which has the same limits as a body. */
+    public Message startMessage(long expectedBytes) {
+        return new Message(expectedBytes);
+    }
+
+    /**
+     * A message whose bytes are passed in as they arrive. Its methods throw a {@link
+     * ProblemException} if it gets no memory.
+     */
+    public final class Message implements AutoCloseable {
+
+        private final HeldBytes held = memory.hold();
+        private final ArrivingBody body;
+
+        private Message(long expectedBytes) {
+            this.body = start(held, expectedBytes, clock.nanoTime());
+        }
+
+        public void append(byte[] bytes, int from, int length) throws InterruptedException {
+            body.append(bytes, from, length);
+        }
+
+        /** Moves the complete message to the heap. */
+        public Body finish() throws InterruptedException {
+            body.end();
+            body.requireMemory();
+            held.trim();
+            return onHeap(held, HEAP_PER_BYTE, 0);
+        }
+
+        @Override
+        public void close() {
+            arriving.remove(body);
+            body.end();
+            held.close();
+        }
+    }
+
     private static void fillRemainder(
             ArrivingBody held, InputStream body, byte[] part, int firstLength)
             throws IOException, InterruptedException {
         int sinceYield = 0;
         for (int n = firstLength; n >= 0; n = body.read(part)) {
-            held.append(part, n);
+            held.append(part, 0, n);
             sinceYield += n;
             if (sinceYield >= YIELD_BYTES) {
                 sinceYield = 0;

@@ -19,7 +19,7 @@ class ArrivingBodyTest {
 
     @Test
     void memoryIsTakenAsTheBytesArrive() throws Exception {
-        body.append(PART, PART.length);
+        body.append(PART, 0, PART.length);
 
         assertThat(memory.takenBytes()).isBetween(100_000L, 150_000L);
     }
@@ -28,12 +28,12 @@ class ArrivingBodyTest {
     void onlySlowBodiesThatCannotGrowTakeTheShareOfSlowUploads() throws Exception {
         var slow = new ArrivingBody(memory, memory.hold(), 1 << 20, () -> 1_000);
         for (int i = 0; i < 10; i++) {
-            body.append(PART, PART.length);
+            body.append(PART, 0, PART.length);
         }
         assertThat(memory.slow().takenBytes()).isZero();
 
         for (int i = 0; i < 10; i++) {
-            slow.append(PART, PART.length);
+            slow.append(PART, 0, PART.length);
         }
         assertThat(memory.slow().takenBytes()).isEqualTo(1 << 20);
         slow.end();
@@ -42,7 +42,7 @@ class ArrivingBodyTest {
 
     @Test
     void itsMemoryIsReclaimedForWaitingRequests() throws Exception {
-        body.append(PART, PART.length);
+        body.append(PART, 0, PART.length);
         beSilent(true);
         assertThat(memory.takenBytes()).isZero();
         body.end();
@@ -53,15 +53,15 @@ class ArrivingBodyTest {
 
     @Test
     void itKeepsItsMemoryWhileNoRequestWaits() throws Exception {
-        body.append(PART, PART.length);
+        body.append(PART, 0, PART.length);
         beSilent(false);
-        body.append(PART, PART.length);
+        body.append(PART, 0, PART.length);
         body.tick(true);
         assertThat(held.size()).isEqualTo(2L * PART.length);
     }
 
     private void beSilent(boolean isWanted) {
-        for (int i = 0; i <= ArrivingBody.SILENT_TICKS_MAX; i++) {
+        for (int i = 0; i <= ArrivingBody.IDLE_TICKS_MAX; i++) {
             body.tick(isWanted);
         }
     }

@@ -37,7 +37,19 @@ final class Replies {
     }
 
     void add(String id, List<NewRecord> records, AwaitedDeliveries deliveries) {
-        add(new Outcome(id, records, deliveries));
+        // A response needs only the timestamps, and the data of rejected records is not counted
+        // anywhere.
+        List<NewRecord> withoutData =
+                records.stream()
+                        .map(each ->
+                                new NewRecord(
+                                        null,
+                                        null,
+                                        List.of(),
+                                        each.partition(),
+                                        each.timestampMs()))
+                        .toList();
+        add(new Outcome(id, withoutData, deliveries));
     }
 
     /** Sends a frame after the responses to all earlier requests. */

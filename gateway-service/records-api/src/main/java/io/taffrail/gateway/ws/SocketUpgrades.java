@@ -128,7 +128,12 @@ public final class SocketUpgrades implements WorkerSockets {
         Handshake.accept(call, subprotocol);
         call.request()
                 .upgrade(UpgradedConnection.class)
-                .prepare(session, sockets, services.limits(), services.clock());
+                .prepare(
+                        session,
+                        sockets,
+                        services.limits(),
+                        services.pipeline().bodies(),
+                        services.clock());
     }
 
     private static ProduceAcks acks(HttpCall call) {

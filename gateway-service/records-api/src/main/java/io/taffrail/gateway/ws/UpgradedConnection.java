@@ -1,5 +1,6 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.tomcat.ReleasableBuffers;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.WebConnection;
@@ -33,6 +34,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             Function<Socket, Session> session,
             OpenSockets sockets,
             SocketLimits limits,
+            BodyReader bodies,
             Clock clock) {}
 
     /** The fields that are set at the end of the handshake. */
@@ -46,8 +48,9 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             Function<Socket, Session> session,
             OpenSockets sockets,
             SocketLimits limits,
+            BodyReader bodies,
             Clock clock) {
-        this.plan = new Plan(session, sockets, limits, clock);
+        this.plan = new Plan(session, sockets, limits, bodies, clock);
     }
 
     @Override
@@ -73,6 +76,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         var reader =
                 new WebSocketFrameReader(
                         prepared.limits().messageBytesMax(),
+                        prepared.bodies(),
                         new MessageDispatcher(socket, session));
         active = new Active(socket, session, reader, prepared.sockets());
         try {
@@ -158,6 +162,9 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             now.reader().feed(bytes, from, to - from);
         } catch (FrameException e) {
             return skip(now, e.closeCode(), String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         } catch (RuntimeException e) {
             LOG.error("a socket's session failed", e);
             return skip(
@@ -174,12 +181,14 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         now.socket().close(closeCode, reason);
         now.sockets().closed(now.socket());
         skipped = new SkippedFrames();
+        now.reader().close();
         byte[] rest = now.reader().rest();
         return !skipped.skipToClose(rest, 0, rest.length);
     }
 
     private static void end(Active now) {
         now.socket().abort();
+        now.reader().close();
         now.sockets().closed(now.socket());
     }
 

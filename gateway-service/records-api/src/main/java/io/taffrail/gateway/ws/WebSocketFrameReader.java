@@ -1,12 +1,16 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.Utf8;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes a client's byte stream into messages (RFC 6455, section 5): unmasks, reassembles
- * fragments and validates frames. Memory is limited by the maximum message size. Owned by the
- * socket's input thread.
+ * fragments and validates frames. Long and fragmented messages are collected off-heap, within the
+ * limits of request bodies. Owned by the socket's input thread.
  */
 final class WebSocketFrameReader {
 
@@ -23,6 +27,10 @@ final class WebSocketFrameReader {
     private static final int CONTROL_BYTES_MAX = 125;
     private static final int MASK_BYTES = 4;
     private static final int KEEP_BYTES_MAX = 1024;
+
+    /** A frame up to this size waits for its rest in the input buffer. */
+    private static final int SHORT_BYTES = 4096;
+
     private static final byte[] NOTHING = {};
 
     /** Receives messages. Ranges are valid only during the call. */
@@ -45,32 +53,58 @@ final class WebSocketFrameReader {
     private final Messages messages;
     private byte[] input = NOTHING;
     private int filled;
-    private byte[] fragments = NOTHING;
-    private int fragmentOpcode;
+    private final BodyReader bodies;
 
-    WebSocketFrameReader(int messageBytesMax, Messages messages) {
+    /** The start of the unprocessed input. */
+    private int position;
+
+    // The message that is being collected, and its current frame.
+    private BodyReader.@Nullable Message message;
+    private int messageOpcode;
+    private long messageBytes;
+    private boolean isOutOfMemory;
+    private final byte[] mask = new byte[MASK_BYTES];
+    private int payloadBytes;
+    private int payloadRead;
+    private boolean isLastFrame;
+
+    WebSocketFrameReader(int messageBytesMax, BodyReader bodies, Messages messages) {
         this.messageBytesMax = messageBytesMax;
+        this.bodies = bodies;
         this.messages = messages;
     }
 
     /** Consumes the next bytes of the stream. */
-    void feed(byte[] bytes, int from, int length) throws FrameException {
+    void feed(byte[] bytes, int from, int length) throws FrameException, InterruptedException {
         if (input.length - filled < length) {
             input = Arrays.copyOf(input, Math.max(2 * input.length, filled + length));
         }
         System.arraycopy(bytes, from, input, filled, length);
         filled += length;
-        int at = 0;
         try {
-            for (int next = frame(at); next > at; next = frame(at)) {
-                at = next;
+            for (int before = -1; position > before; ) {
+                before = position;
+                if (payloadRead < payloadBytes) {
+                    collect();
+                } else {
+                    frame();
+                }
             }
         } finally {
-            System.arraycopy(input, at, input, 0, filled - at);
-            filled -= at;
+            System.arraycopy(input, position, input, 0, filled - position);
+            filled -= position;
+            position = 0;
         }
         if (filled == 0 && input.length > KEEP_BYTES_MAX) {
             input = NOTHING;
+        }
+    }
+
+    /** Releases the memory of an incomplete message. */
+    void close() {
+        if (message != null) {
+            message.close();
+            message = null;
         }
     }
 
@@ -79,13 +113,12 @@ final class WebSocketFrameReader {
         return Arrays.copyOf(input, filled);
     }
 
-    /**
-     * Handles the frame at the position. Returns its end, or the same position if it is incomplete.
-     */
-    private int frame(int at) throws FrameException {
+    /** Handles the next frame, if enough of it has arrived. */
+    private void frame() throws FrameException, InterruptedException {
+        int at = position;
         int available = filled - at;
         if (available < 2) {
-            return at;
+            return;
         }
         int first = input[at];
         int second = input[at + 1];
@@ -99,20 +132,75 @@ final class WebSocketFrameReader {
         int lengthCode = second & 0x7f;
         int headerBytes = 2 + MASK_BYTES + (lengthCode == 126 ? 2 : lengthCode == 127 ? 8 : 0);
         if (available < headerBytes) {
-            return at;
+            return;
         }
         int opcode = first & OPCODE;
         boolean isFinal = (first & FIN) != 0;
         long length = length(lengthCode, at + 2);
         check(opcode, isFinal, length);
-        if (available < headerBytes + length) {
-            return at;
-        }
         int from = at + headerBytes;
-        int to = from + (int) length;
-        unmask(from, to);
-        handle(opcode, isFinal, from, to);
-        return to;
+        boolean isWhole = isFinal && opcode != CONTINUATION;
+        boolean isComplete = available >= headerBytes + length;
+        if (isWhole && !isComplete && length <= SHORT_BYTES) {
+            return;
+        }
+        System.arraycopy(input, from - MASK_BYTES, mask, 0, MASK_BYTES);
+        if (isWhole && isComplete) {
+            int to = from + (int) length;
+            unmask(from, to, 0);
+            handle(opcode, from, to);
+            position = to;
+            return;
+        }
+        if (opcode != CONTINUATION) {
+            messageOpcode = opcode;
+            message = bodies.startMessage(isFinal ? length : messageBytesMax);
+        }
+        position = from;
+        payloadBytes = (int) length;
+        payloadRead = 0;
+        isLastFrame = isFinal;
+        collect();
+    }
+
+    /** Adds the available part of the current frame to the message. */
+    private void collect() throws FrameException, InterruptedException {
+        int from = position;
+        int count = Math.min(filled - from, payloadBytes - payloadRead);
+        unmask(from, from + count, payloadRead);
+        position += count;
+        payloadRead += count;
+        messageBytes += count;
+        boolean isFrameComplete = payloadRead == payloadBytes;
+        try {
+            if (message != null) {
+                message.append(input, from, count);
+                if (isFrameComplete && isLastFrame) {
+                    deliverCollected(message);
+                }
+            }
+        } catch (ProblemException e) {
+            close();
+            isOutOfMemory = true;
+        }
+        // The rest of the input can only be skipped from the start of a frame.
+        if (isOutOfMemory && isFrameComplete) {
+            throw new FrameException(
+                    CloseCode.TRY_AGAIN_LATER,
+                    "no memory is available for this message: reconnect, and send it again");
+        }
+    }
+
+    private void deliverCollected(BodyReader.Message complete)
+            throws FrameException, InterruptedException {
+        int opcode = messageOpcode;
+        messageOpcode = CONTINUATION;
+        messageBytes = 0;
+        message = null;
+        try (complete;
+                Body body = complete.finish()) {
+            deliver(opcode, body.bytes(), 0, body.bytes().length);
+        }
     }
 
     private long length(int lengthCode, int at) {
@@ -130,7 +218,7 @@ final class WebSocketFrameReader {
             throw new FrameException(
                     CloseCode.PROTOCOL_ERROR, "a control frame is fragmented or too long");
         }
-        if (length < 0 || length + fragments.length > messageBytesMax) {
+        if (length < 0 || length + (isControl ? 0 : messageBytes) > messageBytesMax) {
             throw new FrameException(
                     CloseCode.TOO_BIG,
                     "the message exceeds the limit of " + messageBytesMax + " bytes");
@@ -139,7 +227,7 @@ final class WebSocketFrameReader {
         if (!isKnown) {
             throw new FrameException(CloseCode.PROTOCOL_ERROR, "unknown opcode " + opcode);
         }
-        boolean isInFragments = fragmentOpcode != CONTINUATION;
+        boolean isInFragments = messageOpcode != CONTINUATION;
         if (!isControl && isInFragments != (opcode == CONTINUATION)) {
             throw new FrameException(
                     CloseCode.PROTOCOL_ERROR,
@@ -149,39 +237,21 @@ final class WebSocketFrameReader {
         }
     }
 
-    private void unmask(int from, int to) {
-        int maskAt = from - MASK_BYTES;
+    /**
+     * @param offset the position of the first byte in its payload
+     */
+    private void unmask(int from, int to, int offset) {
         for (int i = from; i < to; i++) {
-            input[i] ^= input[maskAt + ((i - from) & 3)];
+            input[i] ^= mask[(offset + i - from) & 3];
         }
     }
 
-    private void handle(int opcode, boolean isFinal, int from, int to) throws FrameException {
+    private void handle(int opcode, int from, int to) throws FrameException {
         switch (opcode) {
             case CLOSE -> messages.close(closeCode(from, to));
             case PING -> messages.ping(Arrays.copyOfRange(input, from, to));
             case PONG -> messages.pong(Arrays.copyOfRange(input, from, to));
-            default -> data(opcode, isFinal, from, to);
-        }
-    }
-
-    private void data(int opcode, boolean isFinal, int from, int to) throws FrameException {
-        if (isFinal && opcode != CONTINUATION) {
-            deliver(opcode, input, from, to);
-            return;
-        }
-        if (opcode != CONTINUATION) {
-            fragmentOpcode = opcode;
-        }
-        int before = fragments.length;
-        fragments = Arrays.copyOf(fragments, before + to - from);
-        System.arraycopy(input, from, fragments, before, to - from);
-        if (isFinal) {
-            byte[] whole = fragments;
-            int wholeOpcode = fragmentOpcode;
-            fragments = NOTHING;
-            fragmentOpcode = CONTINUATION;
-            deliver(wholeOpcode, whole, 0, whole.length);
+            default -> deliver(opcode, input, from, to);
         }
     }
 

@@ -41,6 +41,8 @@ public final class ReassignmentsController {
 
     private static final String LIST_KIND = "KafkaReassignmentList";
 
+    private static final int REPLICAS_MAX = 1_000;
+
     private final Cluster cluster;
 
     public ReassignmentsController(Cluster cluster) {
@@ -104,7 +106,7 @@ public final class ReassignmentsController {
                     "The field replicas is required. List the broker ids, with the"
                             + " preferred leader first. To cancel a reassignment, use DELETE.");
         }
-        change(new Move(new TopicPartition(name, number), replicas), body.mayResize());
+        change(move(new TopicPartition(name, number), replicas), body.mayResize());
         return resource(
                 name,
                 cluster.partition(clusterId, name, number),
@@ -200,12 +202,18 @@ public final class ReassignmentsController {
         }
         List<Move> moves = new ArrayList<>();
         for (Requests.Reassignment one : data) {
-            moves.add(
-                    new Move(
-                            Requests.partition(one.topicName(), one.partitionId()),
-                            one.replicas()));
+            moves.add(move(Requests.partition(one.topicName(), one.partitionId()), one.replicas()));
         }
         return moves;
+    }
+
+    private static Move move(TopicPartition partition, @Nullable List<Integer> replicas) {
+        if (replicas != null && replicas.size() > REPLICAS_MAX) {
+            throw Cluster.invalid(
+                    "Partition %s has %d replicas, but the limit is %d. List each broker once."
+                            .formatted(partition, replicas.size(), REPLICAS_MAX));
+        }
+        return new Move(partition, replicas);
     }
 
     private static Stream<Reassignment> inProgress(

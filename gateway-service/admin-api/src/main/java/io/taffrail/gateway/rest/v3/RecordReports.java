@@ -18,10 +18,24 @@ final class RecordReports implements ReportFormat {
 
     private final byte[] address;
     private final IsoTime time = new IsoTime();
-    private final @Nullable RecordBody[] inFlight = new @Nullable RecordBody[ReportWindow.SLOTS];
+    private final @Nullable Sizes[] inFlight = new @Nullable Sizes[ReportWindow.SLOTS];
 
     /** Accessed only by the sending thread, which sets it before the record is assigned a slot. */
-    private @Nullable RecordBody next;
+    private @Nullable Sizes next;
+
+    /** What a report says about the data, which need not stay in memory. */
+    private record Sizes(
+            @Nullable DataType key, int keyBytes, @Nullable DataType value, int valueBytes) {
+        static Sizes of(RecordBody body) {
+            byte[] key = body.record().key();
+            byte[] value = body.record().value();
+            return new Sizes(
+                    body.key(),
+                    key == null ? 0 : key.length,
+                    body.value(),
+                    value == null ? 0 : value.length);
+        }
+    }
 
     RecordReports(String clusterId, String topic) {
         var fixed = new JsonBytes(128);
@@ -31,7 +45,7 @@ final class RecordReports implements ReportFormat {
 
     /** Sets the record for the next slot. */
     void next(RecordBody record) {
-        next = record;
+        next = Sizes.of(record);
     }
 
     @Override
@@ -59,18 +73,22 @@ final class RecordReports implements ReportFormat {
             int partition,
             long offset,
             long timestampMs) {
+        fields(out, record == null ? null : Sizes.of(record), partition, offset, timestampMs);
+    }
+
+    private void fields(
+            JsonBytes out, @Nullable Sizes record, int partition, long offset, long timestampMs) {
         out.ascii("\"error_code\":200").raw(address);
         out.ascii(",\"partition_id\":").number(partition);
         out.ascii(",\"offset\":").number(offset).ascii(",\"timestamp\":");
         time.write(out, timestampMs);
         if (record != null) {
-            data(out, ",\"key\":", record.key(), record.record().key());
-            data(out, ",\"value\":", record.value(), record.record().value());
+            data(out, ",\"key\":", record.key(), record.keyBytes());
+            data(out, ",\"value\":", record.value(), record.valueBytes());
         }
     }
 
-    private static void data(
-            JsonBytes out, String name, @Nullable DataType type, byte @Nullable [] bytes) {
+    private static void data(JsonBytes out, String name, @Nullable DataType type, int bytes) {
         if (type != null) {
             out.ascii(name).ascii("{\"type\":").string(type.name());
             Chosen schema = type.schema();
@@ -81,7 +99,7 @@ final class RecordReports implements ReportFormat {
                     out.ascii(",\"schema_version\":").number(schema.version());
                 }
             }
-            out.ascii(",\"size\":").number(bytes == null ? 0 : bytes.length).raw((byte) '}');
+            out.ascii(",\"size\":").number(bytes).raw((byte) '}');
         }
     }
 

@@ -9,7 +9,9 @@ import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.TopicImage;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
@@ -53,12 +55,26 @@ public final class TopicConfigsController {
     Listing<TopicConfig> ofAllTopics(
             HttpServletRequest request, @PathVariable("cluster") String clusterId) {
         var addresses = Addresses.of(request, clusterId);
-        return new Listing<>(
-                LIST_KIND,
-                addresses.list("topics", "-", "configs"),
-                cluster.topicsWithSettings(clusterId).stream()
-                        .flatMap(topic -> all(topic.name(), clusterId, addresses))
-                        .toList());
+        List<TopicImage> topics = List.copyOf(cluster.topicsWithSettings(clusterId));
+        List<ConfigKey> keys = List.copyOf(TopicConfigs.all().keys());
+        // Each setting is built while the response is written: together they can exceed the heap.
+        List<TopicConfig> all =
+                new AbstractList<>() {
+                    @Override
+                    public TopicConfig get(int index) {
+                        String topic = topics.get(index / keys.size()).name();
+                        ConfigValue value =
+                                cluster.configs(topic)
+                                        .topicValue(topic, keys.get(index % keys.size()));
+                        return resource(value, topic, clusterId, addresses);
+                    }
+
+                    @Override
+                    public int size() {
+                        return topics.size() * keys.size();
+                    }
+                };
+        return new Listing<>(LIST_KIND, addresses.list("topics", "-", "configs"), all);
     }
 
     @GetMapping("/{topic}/configs/{name}")

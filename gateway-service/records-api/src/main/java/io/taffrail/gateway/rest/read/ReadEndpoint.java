@@ -70,7 +70,8 @@ public final class ReadEndpoint {
                 new RecordPages(
                         subscriptions.statelessReader(),
                         new TimeOrder(reader, schemas, memory),
-                        memory);
+                        memory,
+                        streams.spool());
 
         this.oneRecord = new OneRecord(reader, schemas, memory);
         this.searches = searches;

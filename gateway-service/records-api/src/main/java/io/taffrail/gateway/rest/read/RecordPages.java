@@ -14,6 +14,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.RecordFilter;
 import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StatelessReader;
@@ -58,6 +59,7 @@ final class RecordPages {
     private final StatelessReader reader;
     private final TimeOrder timeOrder;
     private final RequestMemory memory;
+    private final Spool spool;
 
     /**
      * @param ends the end offsets; partitions that are not listed are read to the end of the log
@@ -103,7 +105,8 @@ final class RecordPages {
         }
     }
 
-    RecordPages(StatelessReader reader, TimeOrder timeOrder, RequestMemory memory) {
+    RecordPages(StatelessReader reader, TimeOrder timeOrder, RequestMemory memory, Spool spool) {
+        this.spool = spool;
         this.timeOrder = timeOrder;
         this.reader = reader;
         this.memory = memory;
@@ -153,7 +156,7 @@ final class RecordPages {
             new PageWriter(call, form)
                     .writeLastPart(
                             held.size(),
-                            out -> writeInOrder(held, starts, order, out),
+                            spooled(held, out -> writeInOrder(held, starts, order, out)),
                             selection.next(),
                             "");
         }
@@ -251,11 +254,40 @@ final class RecordPages {
         page.writeLastPart(held.size(), drain(held), query.next(reading.next()), "");
     }
 
-    private static PageWriter.Records drain(HeldBytes held) {
+    private PageWriter.Records drain(HeldBytes held) {
+        return spooled(
+                held,
+                out -> {
+                    held.truncate(held.size() - 1);
+                    held.writeTo(out);
+                    held.truncate(0);
+                });
+    }
+
+    /**
+     * While half of the memory is in use, a part waits for its client in the spool, so that slow
+     * readers cannot take the rest.
+     */
+    private PageWriter.Records spooled(HeldBytes held, PageWriter.Records records) {
         return out -> {
-            held.truncate(held.size() - 1);
-            held.writeTo(out);
-            held.truncate(0);
+            if (held.size() <= HeldBytes.FIRST_BYTES
+                    || memory.held().takenBytes() <= memory.held().bytesMax() / 2) {
+                records.writeWithoutLastComma(out);
+                return;
+            }
+            Spool.Queue queue = spool.newQueue();
+            try {
+                records.writeWithoutLastComma(queue.asOutput());
+                held.close();
+                queue.writeTo(
+                        (bytes, from, length) -> {
+                            out.write(bytes, from, length);
+                            return length;
+                        },
+                        HeldBytes.FIRST_BYTES);
+            } finally {
+                queue.discard();
+            }
         };
     }
 

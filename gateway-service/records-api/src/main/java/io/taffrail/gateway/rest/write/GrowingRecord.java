@@ -22,6 +22,9 @@ final class GrowingRecord implements Growth, AutoCloseable {
     /** A buffer is not counted while its stream waits, so only a small one may wait. */
     private static final int WAITING_BYTES_MAX = 256 * 1024;
 
+    /** The limit of open streams covers a buffer of this size. */
+    private static final int UNCOUNTED_BYTES = 64 * 1024;
+
     private final MemoryBudget budget;
     private @Nullable ReservedMemory reserved;
 
@@ -33,10 +36,13 @@ final class GrowingRecord implements Growth, AutoCloseable {
      * @throws ProblemException if the memory is not available
      */
     @Override
-    public void growTo(int bytes) throws InterruptedException {
+    public void resize(int bytes) throws InterruptedException {
         // Release the current reservation first: two requests that hold memory and wait for more
         // could deadlock.
         close();
+        if (bytes <= UNCOUNTED_BYTES) {
+            return;
+        }
         long needed = COPIES * (long) bytes;
         reserved =
                 bytes <= WAITING_BYTES_MAX

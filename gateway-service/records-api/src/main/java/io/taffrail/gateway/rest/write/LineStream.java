@@ -14,17 +14,21 @@ import java.util.List;
 /** Parses NDJSON of unknown length as it arrives. */
 record LineStream(NdjsonLines lines, int lineBytesMax, Clock clock) implements StreamWriter.Parser {
 
+    /** The buffer of a stream that waits for its client. */
+    private static final int IDLE_BYTES = 8 * 1024;
+
     private static final int READ_BYTES = 64 * 1024;
 
     @Override
     public void read(InputStream body, JsonStream.Growth growth, StreamWriter out)
             throws IOException, InterruptedException {
-        byte[] buffer = new byte[READ_BYTES];
+        byte[] buffer = new byte[IDLE_BYTES];
         int filled = 0;
         for (int n = body.read(buffer, filled, buffer.length - filled);
                 n >= 0 && out.isOpen();
                 n = body.read(buffer, filled, buffer.length - filled)) {
             filled += n;
+            boolean wasFull = filled == buffer.length;
             int end = lines.endOfCompleteRecords(buffer, filled);
             if (end > 0) {
                 send(buffer, end, out);
@@ -38,8 +42,15 @@ record LineStream(NdjsonLines lines, int lineBytesMax, Clock clock) implements S
                                     "a line is longer than " + lineBytesMax + " bytes: split it"));
                 }
                 int longer = Math.min(lineBytesMax, 2 * buffer.length);
-                growth.growTo(longer);
+                growth.resize(longer);
                 buffer = Arrays.copyOf(buffer, longer);
+            } else if (wasFull && buffer.length < READ_BYTES) {
+                buffer = Arrays.copyOf(buffer, READ_BYTES);
+            } else if (filled < IDLE_BYTES
+                    && (buffer.length > READ_BYTES
+                            || (buffer.length > IDLE_BYTES && n < IDLE_BYTES / 2))) {
+                buffer = Arrays.copyOf(buffer, IDLE_BYTES);
+                growth.resize(IDLE_BYTES);
             }
         }
         send(buffer, filled, out);

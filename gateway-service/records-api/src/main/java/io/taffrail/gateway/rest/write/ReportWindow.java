@@ -8,6 +8,7 @@ import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +34,7 @@ public final class ReportWindow implements Deliveries {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    private final boolean[] hasOutcome = new boolean[SLOTS];
-    private final int[] partitions = new int[SLOTS];
-    private final long[] offsets = new long[SLOTS];
-    private final long[] timestampsMs = new long[SLOTS];
-    private final @Nullable Problem[] rejections = new @Nullable Problem[SLOTS];
+    private final @Nullable Report[] reports = new @Nullable Report[SLOTS];
     private int nextExpected;
     private int nextReported;
     private boolean isEnded;
@@ -45,6 +42,19 @@ public final class ReportWindow implements Deliveries {
     private @Nullable Problem lastProblem;
     private long okCount;
     private long failedCount;
+
+    /** The outcome of a record in flight. */
+    private static final class Report {
+        boolean hasOutcome;
+        int partition;
+        long offset;
+        long timestampMs;
+        @Nullable Problem rejection;
+    }
+
+    private Report report(int tag) {
+        return Objects.requireNonNull(reports[tag & MASK]);
+    }
 
     public ReportWindow(OutputStream out, ReportFormat format) {
         this.out = out;
@@ -91,9 +101,8 @@ public final class ReportWindow implements Deliveries {
             int firstTag = nextExpected;
             for (NewRecord record : records) {
                 int slot = nextExpected++ & MASK;
-                hasOutcome[slot] = false;
-                rejections[slot] = null;
-                timestampsMs[slot] = record.timestampMs();
+                reports[slot] = new Report();
+                report(slot).timestampMs = record.timestampMs();
                 format.expected(slot, record);
             }
             return firstTag;
@@ -108,13 +117,13 @@ public final class ReportWindow implements Deliveries {
         lock.lock();
         try {
             for (int i = 0; i < count; i++) {
-                int slot = (firstTag + i) & MASK;
-                partitions[slot] = partition;
-                offsets[slot] = baseOffset < 0 ? -1 : baseOffset + i;
+                Report report = report(firstTag + i);
+                report.partition = partition;
+                report.offset = baseOffset < 0 ? -1 : baseOffset + i;
                 if (logAppendTimeMs >= 0) {
-                    timestampsMs[slot] = logAppendTimeMs;
+                    report.timestampMs = logAppendTimeMs;
                 }
-                hasOutcome[slot] = true;
+                report.hasOutcome = true;
             }
             changed.signalAll();
         } finally {
@@ -136,8 +145,8 @@ public final class ReportWindow implements Deliveries {
         lock.lock();
         try {
             for (int i = 0; i < count; i++) {
-                rejections[(firstTag + i) & MASK] = problem;
-                hasOutcome[(firstTag + i) & MASK] = true;
+                report(firstTag + i).rejection = problem;
+                report(firstTag + i).hasOutcome = true;
             }
             changed.signalAll();
         } finally {
@@ -204,13 +213,13 @@ public final class ReportWindow implements Deliveries {
     private boolean gather(JsonBytes lines) throws InterruptedException {
         lock.lock();
         try {
-            while (!hasOutcome[nextReported & MASK] || nextReported == nextExpected) {
+            while (nextReported == nextExpected || !report(nextReported).hasOutcome) {
                 if (isEnded && nextReported == nextExpected) {
                     return false;
                 }
                 changed.await();
             }
-            while (nextReported != nextExpected && hasOutcome[nextReported & MASK]) {
+            while (nextReported != nextExpected && report(nextReported).hasOutcome) {
                 report(lines, nextReported & MASK);
                 nextReported++;
             }
@@ -222,13 +231,15 @@ public final class ReportWindow implements Deliveries {
     }
 
     private void report(JsonBytes lines, int slot) {
-        Problem rejection = rejections[slot];
+        Report report = report(slot);
+        reports[slot] = null;
+        Problem rejection = report.rejection;
         if (rejection != null) {
             failedCount++;
             format.rejected(lines, rejection);
         } else {
             okCount++;
-            format.delivered(lines, slot, partitions[slot], offsets[slot], timestampsMs[slot]);
+            format.delivered(lines, slot, report.partition, report.offset, report.timestampMs);
         }
     }
 

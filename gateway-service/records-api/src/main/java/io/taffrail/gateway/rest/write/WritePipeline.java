@@ -11,6 +11,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ProduceAcks;
+import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
@@ -18,6 +19,7 @@ import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.AtomicWriteValidator;
 import io.taffrail.gateway.transaction.RecordPositions;
@@ -46,8 +48,8 @@ public final class WritePipeline {
      */
     static final int HEAP_PER_STORED_BYTE = 4;
 
-    /** An excess of this size is not worth a second reservation. */
-    private static final int SMALL_BYTES = 64 * 1024;
+    /** Smaller requests reserve no memory. */
+    private static final int SMALL_BYTES = HeldBytes.FIRST_BYTES;
 
     /** The allowance per record beyond the body size limit, which matters if the heap is small. */
     private static final int RECORD_EXTRA_BYTES = 256;
@@ -58,6 +60,7 @@ public final class WritePipeline {
     private final TransactionPool transactions;
     private final KeyedSender keyed;
     private final BodyReader bodies;
+    private final HttpStreams streams;
     private final RequestMemory memory;
     private final long storedBytesMax;
     private final IntConsumer recordsIn;
@@ -72,7 +75,9 @@ public final class WritePipeline {
             TransactionPool transactions,
             KeyedSender keyed,
             BodyReader bodies,
+            HttpStreams streams,
             IntConsumer recordsIn) {
+        this.streams = streams;
         this.topics = topics;
         this.producer = producer;
         this.validator = validator;
@@ -194,6 +199,22 @@ public final class WritePipeline {
             throws IOException, InterruptedException {
         RequestBody.requireKnownEncoding(call.request());
         TextBody.requireKnownCharset(call.request());
+        long announcedBytes = call.request().getContentLengthLong();
+        try (var _ =
+                announcedBytes >= 0 && announcedBytes <= SMALL_BYTES
+                        ? null
+                        : streams.enter(false)) {
+            streamInSlot(call, topic, acks, format, parser);
+        }
+    }
+
+    private void streamInSlot(
+            HttpCall call,
+            TopicImage topic,
+            ProduceAcks acks,
+            ReportFormat format,
+            StreamWriter.Parser parser)
+            throws IOException, InterruptedException {
         call.response().setStatus(200);
         call.response().setContentType(format.mediaType());
         HttpCall.disableProxyBuffering(call.response());
@@ -275,43 +296,51 @@ public final class WritePipeline {
         }
     }
 
+    /**
+     * A long body is parsed twice, so that no records are in memory while the request waits for
+     * more.
+     */
     private RecordPositions readAndWriteOnce(
             HttpCall call, RequestKey key, TopicImage topic, Supplier<RecordSource> body)
             throws InterruptedException {
-        List<NewRecord> all = new ArrayList<>();
         long storedBytes = 0;
-        ReservedMemory heap = null;
+        List<NewRecord> few = new ArrayList<>();
         try {
-            try {
-                RecordSource records = body.get();
-                heap = memory.sending().takeInProgress(records.nextHeapBytes());
-                while (records.hasNext() && all.size() <= AtomicWriteValidator.RECORDS_MAX) {
-                    heap.adjust(heap.bytes() + records.nextHeapBytes());
+            RecordSource records = body.get();
+            for (int count = 0; records.hasNext() && count <= AtomicWriteValidator.RECORDS_MAX; ) {
+                try (var _ = memory.sending().takeInProgress(records.nextHeapBytes())) {
                     List<NewRecord> portion = records.next();
+                    count += portion.size();
                     storedBytes = addStoredBytes(storedBytes, portion);
-                    all.addAll(portion);
+                    if (storedBytes <= SMALL_BYTES) {
+                        few.addAll(portion);
+                    }
                 }
-            } catch (ProblemException invalid) {
-                // An earlier request may have been stored under other schemas or limits.
-                return writeOnce(
-                        call,
-                        key,
-                        topic,
-                        () -> {
-                            throw invalid;
-                        });
             }
-            if (HEAP_PER_STORED_BYTE * storedBytes <= heap.bytes() + SMALL_BYTES) {
-                return writeOnce(call, key, topic, () -> all);
-            }
-        } finally {
-            if (heap != null) {
-                heap.close();
-            }
+        } catch (ProblemException invalid) {
+            // An earlier request may have been stored under other schemas or limits.
+            return writeOnce(
+                    call,
+                    key,
+                    topic,
+                    () -> {
+                        throw invalid;
+                    });
         }
-        try (var _ = memory.sending().takeInProgress(HEAP_PER_STORED_BYTE * storedBytes)) {
-            return writeOnce(call, key, topic, () -> all);
+        if (storedBytes <= SMALL_BYTES) {
+            return writeOnce(call, key, topic, () -> few);
         }
+        try (var _ = memory.atomic().takeInProgress(HEAP_PER_STORED_BYTE * storedBytes)) {
+            return writeOnce(call, key, topic, () -> readAll(body.get()));
+        }
+    }
+
+    private static List<NewRecord> readAll(RecordSource records) {
+        List<NewRecord> all = new ArrayList<>();
+        while (records.hasNext() && all.size() <= AtomicWriteValidator.RECORDS_MAX) {
+            all.addAll(records.next());
+        }
+        return all;
     }
 
     /** Records share their request's key and headers, but each is stored with a copy. */
