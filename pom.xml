@@ -29,7 +29,7 @@
     <module>standalone</module>
     <module>cli</module>
     <module>system-tests</module>
-    <module>bench/simulation</module>
+    <module>simulation</module>
     <module>bench</module>
     <module>deploy</module>
   </modules>

@@ -32,7 +32,7 @@ public final class Seeds {
                 results.add(simulation.run(seed));
             } catch (Exception | AssertionError failure) {
                 throw new AssertionError(
-                        "seed %d: %s%n  replay: mvn -Pquick -pl bench/simulation -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest=%s -Dseed=%d"
+                        "seed %d: %s%n  replay: mvn -Pquick -pl simulation -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest=%s -Dseed=%d"
                                 .formatted(seed, failure, replay, seed),
                         failure);
             }

@@ -5,7 +5,6 @@
     <groupId>io.taffrail</groupId>
     <artifactId>taffrail</artifactId>
     <version>0.2.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>simulation</artifactId>
   <description>A whole node on one thread from one seed.</description>
