@@ -20,6 +20,7 @@ import io.taffrail.gateway.origin.AllowedOrigins;
 import io.taffrail.gateway.origin.OriginFilter;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.table.Tables;
+import io.taffrail.gateway.tomcat.DiscardTimeoutValve;
 import io.taffrail.gateway.tomcat.GatewayHttpProtocol;
 import io.taffrail.gateway.tomcat.HeaderLimitValve;
 import io.taffrail.gateway.tomcat.PlaintextValve;
@@ -123,7 +124,7 @@ public class GatewayWebConfiguration {
         int connectionsMax = FileDescriptorLimits.ofProcess().connections(sockets.max());
         return factory -> {
             factory.setProtocol(GatewayHttpProtocol.class.getName());
-            factory.addEngineValves(new HeaderLimitValve());
+            factory.addEngineValves(new HeaderLimitValve(), new DiscardTimeoutValve());
             factory.addConnectorCustomizers(connector -> {
                 // Group names may contain slashes, which are encoded in a path as %2F and %5C.
                 connector.setEncodedSolidusHandling("passthrough");

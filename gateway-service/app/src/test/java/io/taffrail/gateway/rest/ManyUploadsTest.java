@@ -20,8 +20,10 @@ import org.junit.jupiter.api.Test;
 class ManyUploadsTest {
 
     private static final String NDJSON = "application/x-ndjson";
-    private static final int UPLOADS = 300;
-    private static final int WAITING_MAX = 256;
+
+    /** More than may wait, even if some of them count as slow. */
+    private static final int UPLOADS = 400;
+
     private static final int LINES = 200;
 
     private static MemoryGateway gateway;
@@ -55,8 +57,8 @@ class ManyUploadsTest {
                             NDJSON);
             uploads.add(HttpProbe.CLIENT.sendAsync(request, BodyHandlers.ofString()));
         }
-        int rejectedCount = UPLOADS - 1 - WAITING_MAX;
-        await().until(() -> meter("waiting") == WAITING_MAX && meter("refused") == rejectedCount);
+        await().until(() -> meter("waiting") + meter("refused") == UPLOADS - 1);
+        assertThat(meter("waiting")).isBetween(128.0, UPLOADS - 2.0);
         assertThat(http.records("uploads")).as("a short page meanwhile").contains("first");
 
         gateway.cluster().releaseWrites();
@@ -72,7 +74,7 @@ class ManyUploadsTest {
                 served++;
             }
         }
-        assertThat(served).isEqualTo(UPLOADS - rejectedCount);
+        assertThat(served).isEqualTo(UPLOADS - (int) meter("refused")).isLessThan(UPLOADS);
         assertThat(gateway.cluster().batches(HttpProbe.partition("uploads")).getLast().lastOffset())
                 .as("the first record, and all lines of those that were served")
                 .isEqualTo((long) served * LINES);

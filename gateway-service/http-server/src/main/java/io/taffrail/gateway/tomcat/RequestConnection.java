@@ -54,4 +54,11 @@ public final class RequestConnection {
             response.setContentLengthLong(bytes);
         }
     }
+
+    /** Applies until the end of this thread's request. */
+    static void setReadTimeout(long ms) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().setReadTimeout(ms);
+        }
+    }
 }
