@@ -29,6 +29,7 @@ import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.NodeAccess;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -180,7 +181,13 @@ public final class BrokerNode implements AutoCloseable {
                             failed -> Recovery.onOffline(failed, partitions),
                             directory -> new GroupCommit(directory, clock, disk));
             store = opened;
-            var peers = new WirePeers(client, config.nodeId(), link::nodeEpoch, link::image);
+            var peers =
+                    new WirePeers(
+                            client,
+                            config.nodeId(),
+                            link::nodeEpoch,
+                            link::image,
+                            NodeMemory.OF_PROCESS.pool(NodeMemory.Use.REPLICATION));
             var replicas = new FetchersByLoop(loops.partitions(), peers::leaderSource, throttle);
             var following =
                     new Partitions(
@@ -215,6 +222,7 @@ public final class BrokerNode implements AutoCloseable {
                             this::configs,
                             access,
                             security.unauthenticated(),
+                            NodeMemory.OF_PROCESS.pool(NodeMemory.Use.QUEUE_STATE),
                             clock);
             List<ApiHandler> handlers =
                     BrokerHandlers.all(
@@ -229,6 +237,7 @@ public final class BrokerNode implements AutoCloseable {
                             this::compactorActivity,
                             new TransactionPartitions(client, link::image, FIRST_TRANSACTION_LANE),
                             observer,
+                            NodeMemory.OF_PROCESS.pool(NodeMemory.Use.FETCH_SESSIONS),
                             clock,
                             new SplittableRandom(clock.nanoTime()));
             var audits = AuditTrail.through(link);

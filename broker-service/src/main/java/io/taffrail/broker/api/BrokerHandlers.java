@@ -9,6 +9,7 @@ import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.AclHandler;
@@ -60,6 +61,7 @@ public final class BrokerHandlers {
             Supplier<@Nullable CompactorActivity> compactor,
             TransactionPartitions transactions,
             RequestObserver requests,
+            SharedPool sessionMemory,
             Clock clock,
             RandomGenerator random) {
         var handlers = new ArrayList<ApiHandler>();
@@ -74,8 +76,9 @@ public final class BrokerHandlers {
         handlers.add(new RejectedWritesHandler(rejections));
         handlers.add(new AppendIfHandler(partitions));
         var replicas = new ReadReplicas(nodeId, link::image, configs);
-        handlers.add(new FetchHandler(partitions, replicas, throttle, clock, random));
-        handlers.addAll(QueueHandlers.all(nodeId, queues));
+        handlers.add(
+                new FetchHandler(partitions, replicas, throttle, sessionMemory, clock, random));
+        handlers.addAll(QueueHandlers.all(nodeId, queues, sessionMemory));
         handlers.add(new ListOffsetsHandler(partitions));
         handlers.add(new OffsetForLeaderEpochHandler(partitions));
         handlers.add(new IdempotentProducerIdHandler(new ProducerIdAllocator(nodeId, link)));

@@ -1,12 +1,12 @@
 package io.taffrail.broker.api;
 
-import io.netty.util.concurrent.EventExecutor;
 import io.taffrail.broker.api.FetchSession.Key;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.kernel.access.Operation;
-import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -46,18 +45,14 @@ final class FetchHandler implements ApiHandler {
             Partitions partitions,
             ReadReplicas replicas,
             ReplicationThrottle throttle,
+            SharedPool sessionMemory,
             Clock clock,
             RandomGenerator random) {
         this.partitions = partitions;
         this.replicas = replicas;
         this.throttle = throttle;
         this.clock = clock;
-        this.sessions =
-                new FetchSessions(
-                        SESSIONS_MAX,
-                        NodeMemory.OF_PROCESS.pool(NodeMemory.Use.FETCH_SESSIONS),
-                        clock,
-                        random);
+        this.sessions = new FetchSessions(SESSIONS_MAX, sessionMemory, clock, random);
     }
 
     @Override
@@ -94,8 +89,8 @@ final class FetchHandler implements ApiHandler {
             return;
         }
         if (lookup.session() != null && !lookup.incremental()) {
-            EventExecutor loop = exchange.executor();
-            sessions.scheduleExpiry((task, ms) -> loop.schedule(task, ms, TimeUnit.MILLISECONDS));
+            TimedExecutor loop = exchange.executor();
+            sessions.scheduleExpiry((task, ms) -> loop.schedule(ms, task));
         }
         new FetchOperation(
                         exchange, request, requested, lookup, partitions, replicas, throttle, clock)

@@ -1,6 +1,5 @@
 package io.taffrail.broker.api;
 
-import io.netty.util.concurrent.ScheduledFuture;
 import io.taffrail.broker.api.FetchSession.Key;
 import io.taffrail.broker.api.FetchSession.Position;
 import io.taffrail.broker.partition.Partition;
@@ -12,6 +11,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.Exchange;
@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -63,7 +62,7 @@ final class FetchOperation {
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final Runnable wake = this::wake;
 
-    private @Nullable ScheduledFuture<?> timeout;
+    private Loop.@Nullable Timer timeout;
     private boolean hasResponded;
 
     FetchOperation(
@@ -124,10 +123,8 @@ final class FetchOperation {
         }
     }
 
-    private ScheduledFuture<?> schedule(Runnable work, long delayMs) {
-        return exchange.executor()
-                .schedule(
-                        () -> exchange.attempt(work), Math.max(1, delayMs), TimeUnit.MILLISECONDS);
+    private Loop.Timer schedule(Runnable work, long delayMs) {
+        return exchange.executor().schedule(Math.max(1, delayMs), () -> exchange.attempt(work));
     }
 
     private void onThrottleElapsed() {
@@ -341,7 +338,7 @@ final class FetchOperation {
         hasResponded = true;
         session.cancelWake(wake);
         if (timeout != null) {
-            timeout.cancel(false);
+            timeout.cancel();
         }
         if (outcome.isPartlyDenied) {
             exchange.recordDenial();

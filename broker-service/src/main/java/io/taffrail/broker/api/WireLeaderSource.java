@@ -6,7 +6,6 @@ import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
@@ -37,11 +36,11 @@ public final class WireLeaderSource implements LeaderSource {
 
     private static final int TIMEOUT_MS = 10_000;
 
-    private static final SharedPool MEMORY = NodeMemory.OF_PROCESS.pool(NodeMemory.Use.REPLICATION);
     private static final int FREE_MEMORY_DIVISOR = 3;
 
     private final NodeClient client;
     private final NodeAddress leader;
+    private final SharedPool memory;
     private final int lane;
     private final int localId;
     private final LongSupplier localNodeEpoch;
@@ -57,7 +56,9 @@ public final class WireLeaderSource implements LeaderSource {
             NodeAddress leader,
             int lane,
             int localId,
-            LongSupplier localNodeEpoch) {
+            LongSupplier localNodeEpoch,
+            SharedPool memory) {
+        this.memory = memory;
         this.client = client;
         this.leader = leader;
         this.lane = lane;
@@ -77,15 +78,15 @@ public final class WireLeaderSource implements LeaderSource {
         // The more fetches are in flight, the smaller the next one is. Replication never waits.
         int bytesMax =
                 Math.clamp(
-                        MEMORY.freeBytes() / FREE_MEMORY_DIVISOR,
+                        memory.freeBytes() / FREE_MEMORY_DIVISOR,
                         PARTITION_BYTES_MAX,
                         RESPONSE_BYTES_MAX);
         FetchRequestData request = request(round).setMaxBytes(bytesMax);
-        MEMORY.add(bytesMax);
+        memory.add(bytesMax);
         return client.sendExactly(
                         leader, lane, request, VERSION, TIMEOUT_MS, FetchResponseData.class)
                 .handle((response, failure) -> {
-                    MEMORY.release(bytesMax);
+                    memory.release(bytesMax);
                     if (response == null) {
                         session.reset();
                         throw new IllegalStateException(failure.getMessage(), failure);

@@ -3,6 +3,7 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.link.LeaderSource;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PeerRecords;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.api.Listeners;
@@ -46,6 +47,7 @@ public final class WirePeers implements PeerRecords {
     private static final int TIMEOUT_MS = 5_000;
 
     private final NodeClient client;
+    private final SharedPool memory;
     private final int localId;
     private final LongSupplier localNodeEpoch;
     private final Supplier<MetadataImage> image;
@@ -57,7 +59,9 @@ public final class WirePeers implements PeerRecords {
             NodeClient client,
             int localId,
             LongSupplier localNodeEpoch,
-            Supplier<MetadataImage> image) {
+            Supplier<MetadataImage> image,
+            SharedPool memory) {
+        this.memory = memory;
         this.client = client;
         this.localId = localId;
         this.localNodeEpoch = localNodeEpoch;
@@ -75,7 +79,8 @@ public final class WirePeers implements PeerRecords {
                 address(leader),
                 FIRST_REPLICATION_LANE + loopIndex,
                 localId,
-                localNodeEpoch);
+                localNodeEpoch,
+                memory);
     }
 
     private static NodeAddress address(NodeImage node) {

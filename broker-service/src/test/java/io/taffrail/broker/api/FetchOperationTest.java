@@ -16,6 +16,7 @@ import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.WireIds;
@@ -72,7 +73,12 @@ class FetchOperationTest {
         var throttle = new ReplicationThrottle(LoneBroker.ID, Clock.system());
         var fetches =
                 new FetchHandler(
-                        broker.partitions(), replicas, throttle, Clock.system(), new Random(1));
+                        broker.partitions(),
+                        replicas,
+                        throttle,
+                        SharedPool.unlimited(),
+                        Clock.system(),
+                        new Random(1));
         var limited =
                 new ApiHandler() {
                     @Override

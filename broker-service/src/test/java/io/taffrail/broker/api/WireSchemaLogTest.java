@@ -10,6 +10,7 @@ import io.taffrail.broker.schema.SchemaLog;
 import io.taffrail.broker.schema.SchemaLog.Bounds;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -58,6 +59,7 @@ class WireSchemaLogTest {
                                         leader.partitions(),
                                         replicas,
                                         throttle,
+                                        SharedPool.unlimited(),
                                         Clock.system(),
                                         new Random(1)),
                                 new ListOffsetsHandler(leader.partitions())),
@@ -111,7 +113,8 @@ class WireSchemaLogTest {
         return new WireSchemaLog(
                 localId,
                 handlers.client(),
-                new WirePeers(handlers.client(), localId, () -> 1, () -> image),
+                new WirePeers(
+                        handlers.client(), localId, () -> 1, () -> image, SharedPool.unlimited()),
                 () -> image,
                 id -> leader.partitions().find(id, 0));
     }

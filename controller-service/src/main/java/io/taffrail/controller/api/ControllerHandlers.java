@@ -26,7 +26,8 @@ public final class ControllerHandlers {
             Loop loop,
             Clock clock,
             Map<String, String> defaults) {
-        var proposer = new Proposer(log, clock, ClusterSize.of(Runtime.getRuntime().maxMemory()));
+        var proposer =
+                new Proposer(log, loop, clock, ClusterSize.of(Runtime.getRuntime().maxMemory()));
         var quotas = new ClientQuotas(() -> log.image().access());
         var mutations = new Mutations(proposer, quotas, clock);
         var voterChanges = new VoterChanges(log);

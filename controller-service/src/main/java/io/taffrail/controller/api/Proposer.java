@@ -13,11 +13,11 @@ import io.taffrail.kernel.balance.JoinedNode;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.server.Exchange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Proposes the handlers' commands to the log, and waits at most for the client's timeout. */
@@ -27,11 +27,13 @@ final class Proposer {
     private static final long WAIT_MS_MAX = 120_000;
 
     private final MetadataLog log;
+    private final Loop loop;
     private final Clock clock;
     private final ClusterSize size;
     private final AtomicLong partitionsInFlight = new AtomicLong();
 
-    Proposer(MetadataLog log, Clock clock, ClusterSize size) {
+    Proposer(MetadataLog log, Loop loop, Clock clock, ClusterSize size) {
+        this.loop = loop;
         this.log = log;
         this.clock = clock;
         this.size = size;
@@ -72,16 +74,15 @@ final class Proposer {
             return CompletableFuture.completedFuture(tooLarge.get());
         }
         long waitMs = Math.clamp(timeoutMs, WAIT_MS_MIN, WAIT_MS_MAX);
-        return log.propose(command, principal)
-                .whenComplete((_, _) -> partitionsInFlight.addAndGet(-added))
-                .completeOnTimeout(
-                        Rejected.because(
-                                ErrorCode.REQUEST_TIMED_OUT,
-                                "the change was not committed within %d ms: a majority of controllers may be down, and it"
-                                        + " may still be applied later",
-                                waitMs),
-                        waitMs,
-                        TimeUnit.MILLISECONDS);
+        return loop.completeOnTimeout(
+                log.propose(command, principal)
+                        .whenComplete((_, _) -> partitionsInFlight.addAndGet(-added)),
+                Rejected.because(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "the change was not committed within %d ms: a majority of controllers may be down, and it"
+                                + " may still be applied later",
+                        waitMs),
+                waitMs);
     }
 
     /** Computes the reply to a command without logging or applying it. */

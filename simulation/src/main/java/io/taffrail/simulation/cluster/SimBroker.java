@@ -1,6 +1,7 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.simulation.disk.SimDisk;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +17,7 @@ public final class SimBroker {
     private final SimWorld world;
     private final int id;
     private final Function<Random, SimDisk> disks;
+    private final NodeAddress address;
     private final SimClock clock;
     private SimDisk disk;
     private long syncNsMax = 3_000_000;
@@ -30,6 +32,7 @@ public final class SimBroker {
         this.world = world;
         this.id = id;
         this.disks = disks;
+        this.address = world.network().newAddress();
         this.clock = new SimClock(world.scheduler());
         this.disk = newDisk();
     }
@@ -42,6 +45,10 @@ public final class SimBroker {
 
     public int id() {
         return id;
+    }
+
+    public NodeAddress address() {
+        return address;
     }
 
     public SimDisk disk() {
@@ -99,9 +106,18 @@ public final class SimBroker {
         isStopping = false;
         isRestartPending = false;
         incarnationCount++;
-        var begun = new SimBrokerIncarnation(world, id, disk, clock, syncNsMax, properties);
+        var begun =
+                new SimBrokerIncarnation(world, id, address, disk, clock, syncNsMax, properties);
         incarnation = begun;
-        begun.process().run(begun::start);
+        begun.start(this::restart);
+    }
+
+    /** As a supervisor does after the process has exited. */
+    private void restart() {
+        if (!isStopping) {
+            kill();
+            start();
+        }
     }
 
     /** Retries a failed start, as a supervisor does. */
@@ -115,15 +131,9 @@ public final class SimBroker {
     public void kill() {
         SimBrokerIncarnation dying = incarnation();
         if (dying != null) {
+            dying.exit();
             end(dying);
             world.checker().mark(CoveredPath.KILLED);
-            // The operating system closes the connections.
-            world.network()
-                    .send(
-                            id,
-                            SimControllers.ID,
-                            world.controllers().process(),
-                            () -> world.controllers().closed(id, dying.process()));
         }
     }
 

@@ -1,7 +1,10 @@
 package io.taffrail.simulation.cluster;
 
+import io.taffrail.broker.api.BrokerHandlers;
+import io.taffrail.broker.api.WireIsrProposals;
+import io.taffrail.broker.api.WirePeers;
+import io.taffrail.broker.api.WireReplicaReports;
 import io.taffrail.broker.link.FetchersByLoop;
-import io.taffrail.broker.partition.Acks;
 import io.taffrail.broker.partition.CoalescedWork;
 import io.taffrail.broker.partition.LastContacts;
 import io.taffrail.broker.partition.LogDirStore;
@@ -11,9 +14,10 @@ import io.taffrail.broker.partition.PartitionPorts;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.PauseDetector;
-import io.taffrail.broker.partition.PendingAppend;
 import io.taffrail.broker.partition.TopicSchemas;
 import io.taffrail.broker.partition.Traffic;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.broker.queue.api.WireQueuePorts;
 import io.taffrail.broker.recovery.DoubtLedger;
 import io.taffrail.broker.recovery.StartCheck;
 import io.taffrail.broker.replication.DeposedLeaderRule;
@@ -23,30 +27,31 @@ import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.journal.Journal;
-import io.taffrail.broker.storage.validation.AppendOrigin;
-import io.taffrail.broker.storage.validation.AppendRequest;
-import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
+import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.ErrorCode;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.protocol.api.TransactionPartitions;
+import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.link.ControllerLink;
+import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.simulation.disk.SimDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +69,7 @@ public final class SimBrokerIncarnation {
     private static final Journal.Size JOURNAL = new Journal.Size(3, 16 << 10, 8 << 10);
 
     private static final int MAILBOX_LIMIT = 100_000;
+    private static final int FIRST_TRANSACTION_LANE = 4;
     private static final int OPEN_FILES_MAX = 4;
     private static final long BACKGROUND_NS_MAX = 20_000_000;
     private static final long BEAT_MS = 100;
@@ -79,7 +85,10 @@ public final class SimBrokerIncarnation {
     private final SimDisk disk;
     private final SimProcess process;
     private final SimClock clock;
-    private final SimLink link;
+    private final NodeAddress address;
+    private final SimTransport sockets;
+    private final NodeClient client;
+    private final ControllerLink link;
     private final UUID incarnationId;
     private final SimLoop linkLoop;
     private final CoalescedWork<Boolean> metadataRefresh = new CoalescedWork<>();
@@ -92,7 +101,7 @@ public final class SimBrokerIncarnation {
     private @Nullable LogDirStore store;
     private @Nullable Partitions partitions;
     private @Nullable FetchersByLoop fetchers;
-    private boolean hasCaughtUp;
+    private @Nullable Queues queues;
     private boolean hasFailedToStart;
     private final List<Runnable> background = new ArrayList<>();
 
@@ -102,6 +111,7 @@ public final class SimBrokerIncarnation {
     SimBrokerIncarnation(
             SimWorld world,
             int id,
+            NodeAddress address,
             SimDisk disk,
             SimClock clock,
             long syncNsMax,
@@ -117,7 +127,12 @@ public final class SimBrokerIncarnation {
         this.partitionLoops = List.of(loop(), loop());
         this.pauseDetector = new PauseDetector(clock, SILENCE_MAX_MS);
         this.incarnationId = newId();
-        this.link = new SimLink(world, id, process, incarnationId);
+        this.address = address;
+        this.sockets = new SimTransport(world.network(), id, process, () -> "broker-" + id);
+        this.client = sockets.newClient();
+        this.link =
+                new ControllerLink(
+                        world.controllers().linkOf(id, incarnationId, address), client, linkLoop);
     }
 
     private SimLoop loop() {
@@ -136,7 +151,7 @@ public final class SimBrokerIncarnation {
         return process;
     }
 
-    public SimLink link() {
+    public ControllerLink link() {
         return link;
     }
 
@@ -150,8 +165,25 @@ public final class SimBrokerIncarnation {
         syncNsMax = nanosMax;
     }
 
-    void start() {
-        link.discover(this::open);
+    /** Null until the logs are open. */
+    @Nullable Queues queues() {
+        return queues;
+    }
+
+    /**
+     * @param onRejected called if the controllers reject this process for good
+     */
+    void start(Runnable onRejected) {
+        link.discover().thenRun(() -> linkLoop.execute(this::open));
+        link.ready()
+                .whenComplete((_, failure) ->
+                        linkLoop.execute(failure == null ? this::onCaughtUp : onRejected));
+    }
+
+    /** Ends the process. Unlike after a power loss, its peers see their connections close. */
+    void exit() {
+        sockets.close();
+        process.kill();
     }
 
     private void open() {
@@ -185,27 +217,24 @@ public final class SimBrokerIncarnation {
         } catch (IOException e) {
             LOG.info("broker {} cannot start: {}", id, e.getMessage());
             hasFailedToStart = true;
-            process.kill();
+            exit();
             return;
         }
+        var peers = new WirePeers(client, id, link::nodeEpoch, link::image, SharedPool.unlimited());
+        var throttle = new ReplicationThrottle(id, clock);
         var replicas =
-                new FetchersByLoop(
-                        List.copyOf(partitionLoops),
-                        (leader, _) -> new SimLeaderSource(world, this, id, leader),
-                        new ReplicationThrottle(id, clock));
+                new FetchersByLoop(List.copyOf(partitionLoops), peers::leaderSource, throttle);
         var following =
-                new Partitions(ports(logs, replicas), List.copyOf(partitionLoops), this::configs);
-
+                new Partitions(
+                        ports(logs, replicas, peers), List.copyOf(partitionLoops), this::configs);
         store = logs;
         fetchers = replicas;
         partitions = following;
         link.listen(image -> {
             replicas.follow(image);
             following.follow(image);
-            if (link.nodeEpoch() >= 0 && image.appliedIndex() >= link.nodeEpoch()) {
-                onCaughtUp(following);
-            }
         });
+        listen(following, logs, throttle);
         link.fenceWhile(following::leadsOfflinePartition);
         link.whenUnfenced(contacts::onConfirmed);
         linkLoop.execute(() -> checkLiveness(following));
@@ -216,6 +245,38 @@ public final class SimBrokerIncarnation {
         }
         link.declare(properties);
         link.register(logs.directoryIds());
+    }
+
+    private void listen(Partitions local, LogDirStore logs, ReplicationThrottle throttle) {
+        queues =
+                WireQueuePorts.start(
+                        id,
+                        local,
+                        client,
+                        link,
+                        this::configs,
+                        () -> AccessRules.NONE,
+                        Unauthenticated.ANONYMOUS,
+                        SharedPool.unlimited(),
+                        clock);
+        sockets.serve(
+                BrokerHandlers.all(
+                        id,
+                        local,
+                        queues,
+                        logs,
+                        throttle,
+                        link,
+                        this::configs,
+                        () -> AccessRules.NONE,
+                        () -> null,
+                        new TransactionPartitions(client, link::image, FIRST_TRANSACTION_LANE),
+                        RequestObserver.NONE,
+                        SharedPool.unlimited(),
+                        clock,
+                        world.random()),
+                link::image);
+        sockets.listen(address);
     }
 
     boolean hasFailedToStart() {
@@ -248,15 +309,15 @@ public final class SimBrokerIncarnation {
         }
     }
 
-    private PartitionPorts ports(LogDirStore logs, FetchersByLoop replicas) {
+    private PartitionPorts ports(LogDirStore logs, FetchersByLoop replicas, WirePeers peers) {
         return new PartitionPorts(
                 id,
                 clock,
                 logs,
-                new SimIsrProposals(link, id, process),
-                link::report,
+                new WireIsrProposals(link, id, linkLoop),
+                new WireReplicaReports(link, id, linkLoop),
                 replicas,
-                new SimPeerRecords(world, id, process),
+                peers,
                 pauseDetector,
                 contacts,
                 this::isActive,
@@ -277,13 +338,11 @@ public final class SimBrokerIncarnation {
         return node != null && node.isActive();
     }
 
-    private void onCaughtUp(Partitions following) {
-        if (!hasCaughtUp) {
-            hasCaughtUp = true;
-            following.caughtUp();
-            // After a crash, logs are recovered immediately.
-            following.all().forEach(Partition::open);
-        }
+    private void onCaughtUp() {
+        Partitions local = Objects.requireNonNull(partitions);
+        local.caughtUp();
+        // After a crash, logs are recovered immediately.
+        local.all().forEach(Partition::open);
     }
 
     private void checkLiveness(Partitions following) {
@@ -331,32 +390,6 @@ public final class SimBrokerIncarnation {
                 });
     }
 
-    /** Handles a produce request for one partition. */
-    void produce(
-            int partition,
-            ByteBuffer batches,
-            boolean requiresAllReplicas,
-            long timeoutMs,
-            Consumer<AppendResult> response) {
-        Partitions local = partitions;
-        Partition found = local == null ? null : local.find(ClusterChecker.TOPIC, partition);
-        if (local == null || found == null) {
-            var absent =
-                    local == null
-                            ? ErrorCode.NOT_LEADER_OR_FOLLOWER
-                            : local.notFoundError(ClusterChecker.TOPIC, partition);
-            response.accept(new AppendResult.Rejected(new Rejection(absent, "not here")));
-            return;
-        }
-        found.append(
-                new PendingAppend(
-                        new AppendRequest(batches, AppendOrigin.CLIENT),
-                        requiresAllReplicas ? Acks.ALL : Acks.LEADER,
-                        clock.nanoTime() + timeoutMs * 1_000_000,
-                        () -> {},
-                        response));
-    }
-
     /**
      * Performs a controlled shutdown: moves leadership to other brokers, closes all logs and exits.
      */
@@ -370,7 +403,7 @@ public final class SimBrokerIncarnation {
                     Partitions local = partitions;
 
                     if (logs == null || local == null || fetchers == null) {
-                        process.kill();
+                        exit();
                         onStopped.run();
                         return;
                     }
@@ -385,7 +418,7 @@ public final class SimBrokerIncarnation {
                     local.close()
                             .thenRun(() -> {
                                 closeDirectory(logs, highWatermarks);
-                                process.kill();
+                                exit();
                                 onStopped.run();
                             });
                 });

@@ -1,79 +1,95 @@
 package io.taffrail.simulation.cluster;
 
+import io.taffrail.controller.api.ControllerHandlers;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand;
-import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.StampedCommand;
 import io.taffrail.controller.decide.Decider;
-import io.taffrail.controller.decide.RebalanceRules;
-import io.taffrail.controller.liveness.Heartbeats;
-import io.taffrail.controller.liveness.Heartbeats.Heartbeat;
+import io.taffrail.controller.liveness.NodeWatch;
+import io.taffrail.controller.quorum.EntryFeed;
+import io.taffrail.controller.quorum.MetadataLog;
+import io.taffrail.controller.quorum.QuorumStatus;
+import io.taffrail.controller.quorum.VoterChange;
 import io.taffrail.kernel.balance.JoinedNode;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
+import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.link.LinkConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controllers as seen by other nodes: an ordered log that applies the production rules and
- * sometimes has no leader. A command sent to a leader that is then lost may or may not be
- * committed, and its sender gets no response.
+ * The production controller's handlers on a simulated log, which applies the production rules and
+ * sometimes has no leader. A command that was sent to a lost leader may or may not be committed.
  */
 public final class SimControllers {
 
     public static final int ID = 0;
 
     private static final Logger LOG = LoggerFactory.getLogger(SimControllers.class);
-
     private static final long COMMIT_NS_MAX = 3_000_000;
     private static final int SESSION_MS = 2_000;
-    private static final int CHECK_MS = 250;
+    private static final int FOLLOWED_EVENTS_MAX = 200;
+    private static final long HEARTBEAT_MS = 500;
+    private static final long RETRY_MS = 40;
 
     private final SimScheduler scheduler;
     private final Random random;
     private final SimClock clock;
     private final SimProcess process;
-    private final Heartbeats heartbeats = new Heartbeats(SESSION_MS);
-    private final List<MetadataEntry> entries = new ArrayList<>();
-    private final List<Consumer<List<MetadataEntry>>> waiting = new ArrayList<>();
+    private final NodeAddress address;
     private final Consumer<MetadataImage> onApplied;
-    private final List<JoinedNode> voters = new ArrayList<>();
+    private final List<MetadataLog.Listener> listeners = new ArrayList<>();
+    private final List<QuorumStatus.Voter> voters = new ArrayList<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private boolean hasLeader = true;
     private int term;
     private long lastCommitNs;
 
     /**
-     * The response to a heartbeat.
-     *
-     * @param isRegistered whether the node is registered with the heartbeat's epoch
-     */
-    record HeartbeatStatus(boolean isRegistered, boolean isFenced, boolean mayStop) {}
-
-    /**
      * @param onApplied called with each image as soon as it is committed
      */
-    public SimControllers(
-            SimScheduler scheduler, Random random, Consumer<MetadataImage> onApplied) {
-        this.scheduler = scheduler;
+    public SimControllers(SimNetwork network, Random random, Consumer<MetadataImage> onApplied) {
+        this.scheduler = network.scheduler();
         this.random = random;
         this.clock = new SimClock(scheduler);
         this.process = new SimProcess(scheduler);
+        this.address = network.newAddress();
         this.onApplied = onApplied;
-        process.after(0, this::checkSessions);
+        var log = new Log();
+        var loop = new SimLoop(process, Integer.MAX_VALUE);
+        var feed = new EntryFeed(FOLLOWED_EVENTS_MAX);
+        var watch = new NodeWatch(log, loop, clock, SESSION_MS);
+        log.listen(feed);
+        log.listen(watch);
+        var sockets = new SimTransport(network, ID, process, () -> "controller");
+        sockets.serve(ControllerHandlers.of(log, feed, watch, loop, clock, Map.of()), log::image);
+        sockets.listen(address);
+        setLeader(true);
     }
 
-    /** The process that receives messages to the controllers. */
-    public SimProcess process() {
-        return process;
+    /** The settings of the link of a node that listens at that address. */
+    public LinkConfig linkOf(int nodeId, UUID incarnationId, NodeAddress at) {
+        return new LinkConfig(
+                List.of(address),
+                nodeId,
+                incarnationId,
+                () -> List.of(new Endpoint(Endpoint.KAFKA, at.host(), at.port())),
+                null,
+                HEARTBEAT_MS,
+                RETRY_MS);
     }
 
     /** The committed metadata, which no node may have received yet. */
@@ -81,31 +97,33 @@ public final class SimControllers {
         return image;
     }
 
-    /** Whether there is a leader to respond. */
     boolean hasLeader() {
         return hasLeader;
     }
 
     /** Removes the leader for a while. The next leader starts without any heartbeats. */
     void changeLeader(long withoutMs) {
-        if (!hasLeader) {
-            return;
+        if (hasLeader) {
+            term++;
+            setLeader(false);
+            process.after(withoutMs * 1_000_000, () -> setLeader(true));
         }
-        hasLeader = false;
-        term++;
-        waiting.clear();
-        process.after(
-                withoutMs * 1_000_000,
-                () -> {
-                    hasLeader = true;
-                    heartbeats.begin(image, nowMs());
-                });
+    }
+
+    private void setLeader(boolean isLeader) {
+        hasLeader = isLeader;
+        listeners.forEach(each -> each.onLeadership(isLeader));
     }
 
     /**
      * @param onReply called with the decision, or never if the leader is lost first
      */
     public void propose(ControllerCommand command, Consumer<CommandReply> onReply) {
+        commit(command, onReply, () -> {});
+    }
+
+    private void commit(
+            ControllerCommand command, Consumer<CommandReply> onReply, Runnable onUnknown) {
         int ofTerm = term;
         lastCommitNs =
                 Math.max(lastCommitNs, scheduler.nowNs()) + 1 + random.nextLong(COMMIT_NS_MAX);
@@ -114,103 +132,94 @@ public final class SimControllers {
                 () -> {
                     if (ofTerm == term) {
                         onReply.accept(apply(command));
-                    } else if (random.nextBoolean()) {
+                        return;
+                    }
+                    if (random.nextBoolean()) {
                         apply(command);
                     }
+                    onUnknown.run();
                 });
     }
 
     /** Adds the controller of a joining node to the quorum. */
     public void addVoter(JoinedNode node) {
-        voters.add(node);
-    }
-
-    /**
-     * Like the registration handler, rejects a second process of a live broker before the command
-     * is logged.
-     */
-    void register(RegisterNode command, long previousEpoch, Consumer<CommandReply> onReply) {
-        heartbeats
-                .rejection(image, command, previousEpoch, nowMs())
-                .or(() -> RebalanceRules.uncommittedJoinRejection(image, command, voters::contains))
-                .ifPresentOrElse(onReply, () -> propose(command, onReply));
+        voters.add(new QuorumStatus.Voter(voters.size(), node.host(), node.port(), 0, 0));
     }
 
     private CommandReply apply(ControllerCommand command) {
-        long index = entries.size() + 1;
+        MetadataImage before = image;
+        long index = before.appliedIndex() + 1;
         var stamp = new CommandStamp(clock.nowMs(), random.nextLong(), "Simulation");
         Decision<MetadataEvent, CommandReply> decision =
-                Decider.decide(image, index, new StampedCommand(stamp, command));
+                Decider.decide(before, index, new StampedCommand(stamp, command));
         var entry = new MetadataEntry(index, stamp.nowMs(), stamp.principal(), decision.events());
-        LOG.info("{} ms: {} makes {}", nowMs(), command, entry);
-        entries.add(entry);
-        image = image.evolve(entry);
+        LOG.info("{} ms: {} makes {}", scheduler.nowNs() / 1_000_000, command, entry);
+        image = before.evolve(entry);
         onApplied.accept(image);
-        var woken = List.copyOf(waiting);
-        waiting.clear();
-        woken.forEach(each -> each.accept(List.of(entry)));
+        listeners.forEach(each -> each.onApplied(entry, before, image));
         return decision.reply();
     }
 
-    /**
-     * Returns all entries after the index, or else the next entry once it is committed.
-     *
-     * @param mayWait whether to wait instead of returning an empty response
-     */
-    void follow(long afterIndex, boolean mayWait, Consumer<List<MetadataEntry>> onEntries) {
-        if (afterIndex < entries.size() || !mayWait) {
-            onEntries.accept(List.copyOf(entries.subList((int) afterIndex, entries.size())));
-        } else {
-            waiting.add(onEntries);
+    private final class Log implements MetadataLog {
+
+        @Override
+        public CompletableFuture<CommandReply> propose(
+                ControllerCommand command, String principal) {
+            var reply = new CompletableFuture<CommandReply>();
+            if (hasLeader) {
+                commit(
+                        command,
+                        reply::complete,
+                        () ->
+                                reply.complete(
+                                        CommandReply.Rejected.because(
+                                                ErrorCode.REQUEST_TIMED_OUT,
+                                                "the leader was lost")));
+            } else {
+                reply.complete(
+                        CommandReply.Rejected.because(
+                                ErrorCode.NOT_CONTROLLER, "there is no leader"));
+            }
+            return reply;
         }
-    }
 
-    /**
-     * @param connection identifies the node's process
-     */
-    void heartbeat(Heartbeat heartbeat, Object connection, Consumer<HeartbeatStatus> onStatus) {
-        if (!isRegistered(heartbeat)) {
-            onStatus.accept(new HeartbeatStatus(false, true, false));
-            return;
+        @Override
+        public void listen(Listener listener) {
+            listeners.add(listener);
         }
-        heartbeats.onHeartbeat(heartbeat.nodeId(), heartbeat.epoch(), connection, nowMs());
-        Heartbeats.commandFor(image, heartbeat)
-                .ifPresentOrElse(
-                        command -> propose(command, _ -> onStatus.accept(status(heartbeat))),
-                        () -> onStatus.accept(status(heartbeat)));
-    }
 
-    private boolean isRegistered(Heartbeat heartbeat) {
-        NodeImage node = image.node(heartbeat.nodeId());
-        return node != null && node.epoch() == heartbeat.epoch();
-    }
-
-    private HeartbeatStatus status(Heartbeat heartbeat) {
-        NodeImage node = image.node(heartbeat.nodeId());
-        if (node == null || node.epoch() != heartbeat.epoch()) {
-            return new HeartbeatStatus(false, true, false);
+        @Override
+        public MetadataImage image() {
+            return image;
         }
-        boolean hasHandedOver = node.inControlledShutdown() || node.fenced();
-        return new HeartbeatStatus(true, node.fenced(), heartbeat.wantsShutdown() && hasHandedOver);
-    }
 
-    /** Handles the close of a node's last connection. */
-    public void closed(int nodeId, Object connection) {
-        if (hasLeader) {
-            heartbeats
-                    .closed(image, nodeId, connection, nowMs())
-                    .ifPresent(command -> propose(command, _ -> {}));
+        @Override
+        public boolean isLeader() {
+            return hasLeader;
         }
-    }
 
-    private void checkSessions() {
-        if (hasLeader) {
-            heartbeats.expired(image, nowMs()).forEach(command -> propose(command, _ -> {}));
+        @Override
+        public int leaderId() {
+            return hasLeader ? ID : -1;
         }
-        process.after(CHECK_MS * 1_000_000L, this::checkSessions);
-    }
 
-    private long nowMs() {
-        return clock.nanoTime() / 1_000_000;
+        @Override
+        public QuorumStatus quorum() {
+            return new QuorumStatus(leaderId(), term, image.appliedIndex(), voters);
+        }
+
+        @Override
+        public CompletableFuture<CommandReply> changeVoters(VoterChange change, String principal) {
+            throw new Violation("no simulated node changes the voters");
+        }
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void resign() {}
+
+        @Override
+        public void close() {}
     }
 }

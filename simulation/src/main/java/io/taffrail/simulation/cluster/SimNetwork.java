@@ -1,10 +1,12 @@
 package io.taffrail.simulation.cluster;
 
+import io.taffrail.protocol.client.NodeAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * Delivers messages between nodes, with delays and losses. Messages in one direction between two
@@ -19,12 +21,48 @@ public final class SimNetwork {
     private final Map<Link, Long> lastArrivalNs = new HashMap<>();
     private long delayNsMax = 1_000_000;
     private double loss;
+    private final Map<NodeAddress, SimTransport> listeners = new HashMap<>();
+    private int addresses;
+    private Observer observer = (_, _, _) -> {};
 
     private record Link(int from, int to) {}
 
     public SimNetwork(SimScheduler scheduler, Random random) {
         this.scheduler = scheduler;
         this.random = random;
+    }
+
+    /** The address of a new machine. */
+    public NodeAddress newAddress() {
+        return new NodeAddress("sim", ++addresses);
+    }
+
+    /** Reports every response that a handler gives, even if it never reaches its client. */
+    public void observe(Observer newObserver) {
+        observer = newObserver;
+    }
+
+    /** Receives the requests that nodes have handled. */
+    @FunctionalInterface
+    public interface Observer {
+        void onResponse(ApiMessage request, ApiMessage response, long sentNs);
+    }
+
+    Observer observer() {
+        return observer;
+    }
+
+    /** The latest process that has listened at each address. */
+    Map<NodeAddress, SimTransport> listeners() {
+        return listeners;
+    }
+
+    SimScheduler scheduler() {
+        return scheduler;
+    }
+
+    Random random() {
+        return random;
     }
 
     /** Sets the maximum delay of a message. */
@@ -73,19 +111,26 @@ public final class SimNetwork {
      * @param delivery runs in the receiver
      */
     public void send(int from, int to, SimProcess receiver, Runnable delivery) {
+        send(from, to, receiver, delivery, () -> {});
+    }
+
+    /**
+     * @param onLost runs instead of the delivery, and before those of later messages
+     */
+    void send(int from, int to, SimProcess receiver, Runnable delivery, Runnable onLost) {
         var link = new Link(from, to);
         boolean isLost = random.nextDouble() < loss;
         long arrivesNs = scheduler.nowNs() + 1 + random.nextLong(delayNsMax);
-        if (isLost) {
-            return;
-        }
+
         // One nanosecond apart, because the scheduler shuffles simultaneous events.
         long inOrderNs = Math.max(arrivesNs, lastArrivalNs.getOrDefault(link, 0L) + 1);
         lastArrivalNs.put(link, inOrderNs);
         scheduler.after(
                 inOrderNs - scheduler.nowNs(),
                 () -> {
-                    if (!disconnected.contains(link)) {
+                    if (isLost || disconnected.contains(link) || !receiver.isAlive()) {
+                        onLost.run();
+                    } else {
                         receiver.run(delivery);
                     }
                 });

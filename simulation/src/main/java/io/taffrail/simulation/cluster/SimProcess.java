@@ -11,6 +11,7 @@ public final class SimProcess {
 
     private final SimScheduler scheduler;
     private final Queue<Runnable> held = new ArrayDeque<>();
+    private Runnable onKill = () -> {};
     private boolean isPaused;
     private boolean isAlive = true;
 
@@ -42,6 +43,10 @@ public final class SimProcess {
         return isAlive;
     }
 
+    void onKill(Runnable action) {
+        onKill = action;
+    }
+
     public void pause() {
         isPaused = true;
     }
@@ -61,5 +66,6 @@ public final class SimProcess {
     public void kill() {
         isAlive = false;
         held.clear();
+        onKill.run();
     }
 }

@@ -1,10 +1,9 @@
 package io.taffrail.simulation.cluster;
 
-import io.taffrail.broker.storage.validation.AppendResult;
-import io.taffrail.broker.storage.validation.AppendResult.Appended;
-import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
@@ -13,6 +12,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 
 /**
  * A client that writes to one partition with acks=all. With idempotence, Kafka's default, up to
@@ -24,8 +25,8 @@ final class SimProducer {
 
     private static final int IN_FLIGHT_MAX = 5;
     private static final int RECORDS_MAX = 3;
-    private static final long REPLICATION_MS = 1_000;
-    private static final long RESPONSE_TIMEOUT_NS = 1_500_000_000;
+    private static final short VERSION = 12;
+    private static final long TIMEOUT_MS = 1_500;
     private static final int FIRST_CLIENT_ID = 100;
 
     private final SimWorld world;
@@ -35,6 +36,7 @@ final class SimProducer {
     private final boolean isKeyed;
     private final Random random;
     private final SimProcess process;
+    private final NodeClient client;
     private final BatchWriter writer = new BatchWriter(Compression.NONE, 1 << 12);
     private final Deque<Batch> unacknowledged = new ArrayDeque<>();
     private int nextNumber;
@@ -64,6 +66,9 @@ final class SimProducer {
         this.isIdempotent = isIdempotent;
         this.random = random;
         this.process = new SimProcess(world.scheduler());
+        this.client =
+                new SimTransport(world.network(), FIRST_CLIENT_ID + id, process, () -> "producer")
+                        .newClient();
     }
 
     /** Writes another batch, unless too many are in flight. */
@@ -106,33 +111,32 @@ final class SimProducer {
 
     private void send(Batch batch) {
         int ofAttempt = attempt;
-        int to = leader;
-        SimBrokerIncarnation broker = to < 1 ? null : world.broker(to).incarnation();
-        process.after(broker == null ? 1 : RESPONSE_TIMEOUT_NS, () -> onFailure(batch, ofAttempt));
-        if (broker != null) {
-            ByteBuffer bytes = bytes(batch);
-            world.network()
-                    .send(
-                            FIRST_CLIENT_ID + id,
-                            to,
-                            broker.process(),
-                            () ->
-                                    broker.produce(
-                                            partition,
-                                            bytes,
-                                            true,
-                                            REPLICATION_MS,
-                                            result -> respond(to, batch, ofAttempt, result)));
+        if (leader < 1) {
+            process.after(1, () -> onFailure(batch, ofAttempt));
+            return;
         }
-    }
-
-    private void respond(int from, Batch batch, int ofAttempt, AppendResult result) {
-        world.network()
-                .send(
-                        from,
-                        FIRST_CLIENT_ID + id,
-                        process,
-                        () -> onResponse(batch, ofAttempt, result));
+        int visibleBefore = world.checker().visible(partition).size();
+        client.sendExactly(
+                        world.broker(leader).address(),
+                        0,
+                        ProduceRequests.of(ClusterChecker.TOPIC, partition, bytes(batch)),
+                        VERSION,
+                        TIMEOUT_MS,
+                        ProduceResponseData.class)
+                .whenComplete((response, _) ->
+                        process.after(
+                                0,
+                                () -> {
+                                    if (response == null) {
+                                        onFailure(batch, ofAttempt);
+                                    } else {
+                                        onResponse(
+                                                batch,
+                                                ofAttempt,
+                                                visibleBefore,
+                                                ProduceRequests.resultOf(response));
+                                    }
+                                }));
     }
 
     private ByteBuffer bytes(Batch batch) {
@@ -157,25 +161,24 @@ final class SimProducer {
         return ByteBuffer.allocate(built.remaining()).put(built).flip();
     }
 
-    private void onResponse(Batch batch, int ofAttempt, AppendResult result) {
-        switch (result) {
-            case Appended appended when appended.firstOffset() == Appended.FORGOTTEN ->
-                    throw new Violation(
-                            "producer %d has %d batches in flight, and partition %d has forgotten one",
-                            id, unacknowledged.size(), partition);
-            case Appended appended -> {
-                // A late acknowledgement is binding too.
-                world.checker().acknowledged(partition, appended.firstOffset(), batch.values);
-                if (appended.isDuplicate()) {
-                    world.checker().mark(CoveredPath.DUPLICATE_ACKNOWLEDGED);
-                }
-                unacknowledged.remove(batch);
+    private void onResponse(
+            Batch batch, int ofAttempt, int visibleBefore, PartitionProduceResponse result) {
+        ErrorCode error = ErrorTable.rejection(result.errorCode());
+        if (error == null) {
+            // A late acknowledgement is binding too.
+            world.checker().acknowledged(partition, result.baseOffset(), batch.values);
+            if (result.baseOffset() < visibleBefore) {
+                world.checker().mark(CoveredPath.DUPLICATE_ACKNOWLEDGED);
             }
-            case Rejected rejected -> {
-                lastRejection = rejected.rejected().message();
-                note(rejected.rejected().reason());
-                onFailure(batch, ofAttempt);
-            }
+            unacknowledged.remove(batch);
+        } else if (error == ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
+            throw new Violation(
+                    "producer %d has %d batches in flight, and partition %d has forgotten one",
+                    id, unacknowledged.size(), partition);
+        } else {
+            lastRejection = String.valueOf(result.errorMessage());
+            note(error);
+            onFailure(batch, ofAttempt);
         }
     }
 

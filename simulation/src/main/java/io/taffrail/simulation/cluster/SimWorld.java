@@ -25,12 +25,12 @@ public record SimWorld(
     public static SimWorld of(
             Random seeds, int brokers, ClusterChecker checker, boolean isCompacted) {
         var scheduler = new SimScheduler(new Random(seeds.nextLong()));
+        var network = new SimNetwork(scheduler, new Random(seeds.nextLong()));
         var world =
                 new SimWorld(
                         scheduler,
-                        new SimNetwork(scheduler, new Random(seeds.nextLong())),
-                        new SimControllers(
-                                scheduler, new Random(seeds.nextLong()), checker::onImage),
+                        network,
+                        new SimControllers(network, new Random(seeds.nextLong()), checker::onImage),
                         new Random(seeds.nextLong()),
                         new ArrayList<>(),
                         checker,

@@ -1,9 +1,10 @@
 package io.taffrail.simulation.gateway;
 
+import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.partition.RecordsDeleted;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.OpenStreams;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
@@ -117,6 +118,7 @@ public final class MemberSimulation {
         cluster = new SimDeployment(random);
         threads = new SimThreads(cluster.scheduler);
         ledger = new ReadLedger(cluster.scheduler, seeks || mode == Mode.RESUMING);
+        cluster.world.network().observe(ledger::onResponse);
     }
 
     /**
@@ -200,15 +202,16 @@ public final class MemberSimulation {
         long offset = log == null ? 0 : log.lastStableOffset() - 1 - random.nextInt(10);
         if (offset > 0) {
             ledger.purging(topicId(), partition, offset);
-            SimGateway gateway = cluster.anyGateway();
-            gateway.process.run(() ->
-                    gateway.client
-                            .purge(new TopicPartition(TOPIC, partition), topicId(), offset)
-                            .thenAccept(response -> {
-                                if (response.equals(CallResult.of(true))) {
-                                    ledger.purged(topicId(), partition, offset);
-                                }
-                            }));
+            UUID purged = topicId();
+            Partition leader = cluster.leaderReplica(TOPIC, partition);
+            if (leader != null && leader.id().topicId().equals(purged)) {
+                leader.deleteRecordsBefore(offset)
+                        .thenAccept(result -> {
+                            if (result instanceof RecordsDeleted.Done) {
+                                ledger.purged(purged, partition, offset);
+                            }
+                        });
+            }
         }
         cluster.scheduler.after((1 + random.nextInt(isLong ? 40_000 : 4_000)) * MS, this::purge);
     }

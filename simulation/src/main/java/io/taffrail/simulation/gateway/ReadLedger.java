@@ -1,6 +1,6 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.cluster.Violation;
 import io.taffrail.simulation.gateway.WriteLedger.Place;
@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * The records that the members of a group have received and committed. Every record has a unique
@@ -88,16 +90,34 @@ final class ReadLedger {
         return starts;
     }
 
-    void committed(Offset offset, long sentNs) {
-        var log = new Log(Objects.requireNonNull(offset.topicId()), offset.partition().partition());
+    /** Records the offsets that a coordinator has committed. */
+    void onResponse(ApiMessage request, ApiMessage response, long sentNs) {
+        if (request instanceof OffsetCommitRequestData commit
+                && response instanceof OffsetCommitResponseData results) {
+            for (int t = 0; t < commit.topics().size(); t++) {
+                var topic = commit.topics().get(t);
+                for (int p = 0; p < topic.partitions().size(); p++) {
+                    var partition = topic.partitions().get(p);
+                    if (results.topics().get(t).partitions().get(p).errorCode() == 0) {
+                        committed(
+                                new Log(WireIds.java(topic.topicId()), partition.partitionIndex()),
+                                partition.committedOffset(),
+                                sentNs);
+                    }
+                }
+            }
+        }
+    }
+
+    private void committed(Log log, long offset, long sentNs) {
         List<Commit> earlier = commits.computeIfAbsent(log, _ -> new ArrayList<>());
-        if (!mayMoveBack && !earlier.isEmpty() && earlier.getLast().offset() > offset.offset()) {
+        if (!mayMoveBack && !earlier.isEmpty() && earlier.getLast().offset() > offset) {
             scheduler.fail(
                     new Violation(
                             "the offset of %s moved back from %d to %d",
-                            offset.partition(), earlier.getLast().offset(), offset.offset()));
+                            log, earlier.getLast().offset(), offset));
         }
-        earlier.add(new Commit(offset.offset(), sentNs));
+        earlier.add(new Commit(offset, sentNs));
     }
 
     /** The last offset that was committed outside a transaction, or 0. */

@@ -52,7 +52,7 @@ final class SimDeployment {
     private final Random random;
     private final SimFaults faults;
     private final Map<Integer, SimGateway> gateways = new TreeMap<>();
-    private long nextProducerId = 1;
+
     private int nextAddress = FIRST_CLIENT;
 
     SimDeployment(Random random) {
@@ -68,11 +68,7 @@ final class SimDeployment {
         for (int i = 0; i < GATEWAYS; i++) {
             var node =
                     new SimCoordinator(
-                            world,
-                            coordinators,
-                            SimCoordinators.FIRST_ID + i,
-                            () -> nextProducerId++,
-                            new Random(random.nextLong()));
+                            world, SimCoordinators.FIRST_ID + i, new Random(random.nextLong()));
             coordinators.add(node);
             assemble(node);
         }
@@ -87,15 +83,7 @@ final class SimDeployment {
     }
 
     private void assemble(SimCoordinator node) {
-        gateways.put(
-                node.id(),
-                new SimGateway(
-                        world,
-                        coordinators,
-                        node,
-                        this::gateway,
-                        () -> nextProducerId++,
-                        new Random(random.nextLong())));
+        gateways.put(node.id(), new SimGateway(world, node, new Random(random.nextLong())));
     }
 
     /** Retries the request, which is rejected while brokers are down. */
@@ -183,13 +171,21 @@ final class SimDeployment {
         faults.heal();
     }
 
+    /** The leader's replica, if its broker is running. */
+    @Nullable Partition leaderReplica(String topic, int partition) {
+        PartitionImage image = world.controllers().image().partition(topic, partition);
+        SimBrokerIncarnation broker =
+                image != null && image.hasLeader()
+                        ? world.broker(image.leader()).incarnation()
+                        : null;
+        Partitions all = broker == null ? null : broker.partitions();
+        return all == null ? null : all.find(topic, partition);
+    }
+
     @Nullable PartitionView leader(String topic, int partition) {
         PartitionImage image =
                 Objects.requireNonNull(world.controllers().image().partition(topic, partition));
-        SimBrokerIncarnation life =
-                image.hasLeader() ? world.broker(image.leader()).incarnation() : null;
-        Partitions all = life == null ? null : life.partitions();
-        Partition found = all == null ? null : all.find(topic, partition);
+        Partition found = leaderReplica(topic, partition);
         PartitionView view = found == null ? null : found.view();
         boolean isCurrent =
                 found != null && world.controllers().image().topic(found.id().topicId()) != null;

@@ -3,13 +3,13 @@ package io.taffrail.simulation.gateway;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.idempotency.IdempotencyPartitions;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
+import io.taffrail.gateway.idempotency.api.KeyedWriteHandler;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.link.ProduceAcks;
+import io.taffrail.gateway.link.api.LinkedCluster;
+import io.taffrail.gateway.link.api.WirePartitions;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.Deliveries;
 import io.taffrail.gateway.produce.NewRecord;
@@ -20,76 +20,56 @@ import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TransactionLimits;
 import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.transaction.TransactionPorts;
-import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.security.SaslSession.Done;
 import io.taffrail.simulation.cluster.SimClock;
-import io.taffrail.simulation.cluster.SimLink;
 import io.taffrail.simulation.cluster.SimLoop;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimWorld;
-import io.taffrail.simulation.cluster.Violation;
 import io.taffrail.simulation.transaction.SimCalls;
 import io.taffrail.simulation.transaction.SimCoordinator;
-import io.taffrail.simulation.transaction.SimCoordinators;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.admin.NewTopic;
 
 /** The production producers, assembled in one gateway process. */
-final class SimGateway implements ClusterMetadata, ClusterAdmin {
+final class SimGateway implements ClusterMetadata {
 
     private static final int BATCH_BYTES_MAX = 1 << 20;
 
     final int id;
     final SimProcess process;
-    final SimClusterClient client;
+    final LinkedCluster cluster;
+    final WirePartitions client;
+    final DelayedTransactions delays;
     final TransactionPool transactions;
     final IdempotentWrites keyed;
     final SimTables tables;
 
-    private final SimLink link;
-    private final LongSupplier producerIds;
     private final BatchingProducer producer;
-    private final IdempotencyPartitions keyPartitions;
-    private long followedIndex;
 
-    /**
-     * @param all returns the current process of the gateway with a given id
-     */
-    SimGateway(
-            SimWorld world,
-            SimCoordinators coordinators,
-            SimCoordinator node,
-            IntFunction<SimGateway> all,
-            LongSupplier producerIds,
-            Random random) {
+    SimGateway(SimWorld world, SimCoordinator node, Random random) {
         this.id = node.id();
         this.process = node.incarnation().process();
-        this.link = node.incarnation().link();
-        this.producerIds = producerIds;
+        this.cluster = node.incarnation().cluster();
         var calls = new SimCalls(world, id, process);
         var clock = new SimClock(world.scheduler());
         var loop = new SimLoop(process, 10_000);
-        client = new SimClusterClient(world, coordinators, calls, link);
+        client = cluster.partitions();
+        delays = new DelayedTransactions(cluster.transactions(), process);
         // Short enough to expire during a fault, which leaves the outcome of a batch unknown.
         int deliveryMs = 500 + random.nextInt(3_000);
         // The gateway accepts timestamps that the brokers reject.
         var settings = Map.of("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
-        var topics = new TopicDirectory(this, _ -> this, id, settings, deliveryMs, clock);
+        var topics =
+                new TopicDirectory(cluster, _ -> cluster.admin(), id, settings, deliveryMs, clock);
         producer =
                 new BatchingProducer(
                         client,
-                        this,
+                        cluster.admin(),
                         KnownSchemas.NONE,
                         topics,
                         _ -> {
@@ -102,7 +82,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
                         random);
         var ports =
                 new TransactionPorts(
-                        client,
+                        delays,
                         loop,
                         clock,
                         new TransactionLimits(1 << 20, 1_000, deliveryMs),
@@ -110,28 +90,17 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
                         _ -> false,
                         _ -> {});
         transactions = new TransactionPool(ports, id);
-        keyPartitions =
-                new IdempotencyPartitions(ports, client, id, () -> -1, IndexSpace.onHeap(1 << 20));
-        KeyedWrites others =
-                (owner, write, timeoutMs) -> {
-                    SimGateway to = all.apply(owner);
-                    return calls.call(
-                            owner,
-                            to.process,
-                            timeoutMs,
-                            respond -> to.keyPartitions.submit(write).thenAccept(respond));
-                };
-        keyed = new IdempotentWrites(ports, this, this, keyPartitions, others, id);
+        var keyPartitions =
+                new IdempotencyPartitions(
+                        ports, client, id, cluster::nodeEpoch, IndexSpace.onHeap(1 << 20));
+        cluster.listen(keyPartitions::follow);
+        node.incarnation()
+                .sockets()
+                .serve(List.of(new KeyedWriteHandler(keyPartitions)), cluster::image);
+        keyed =
+                new IdempotentWrites(
+                        ports, cluster, cluster.admin(), keyPartitions, cluster.keyedWrites(), id);
         tables = new SimTables(this, calls, deliveryMs);
-        process.after(0, this::followMetadata);
-    }
-
-    private void followMetadata() {
-        if (image().appliedIndex() != followedIndex) {
-            followedIndex = image().appliedIndex();
-            keyPartitions.follow(image());
-        }
-        process.after(10_000_000, this::followMetadata);
     }
 
     /** A plain POST of one record. */
@@ -168,50 +137,16 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
 
     @Override
     public MetadataImage image() {
-        return link.image();
-    }
-
-    @Override
-    public CompletableFuture<CallResult<ProducerIdentity>> newProducerId() {
-        return CompletableFuture.completedFuture(
-                CallResult.of(new ProducerIdentity(producerIds.getAsLong(), (short) 0)));
-    }
-
-    @Override
-    public CompletableFuture<CallResult<Done>> createTopic(NewTopic topic, boolean validateOnly) {
-        return CompletableFuture.completedFuture(
-                CallResult.failure(
-                        ErrorCode.TOPIC_ALREADY_EXISTS, "the simulation creates all topics"));
+        return cluster.image();
     }
 
     @Override
     public void listen(Consumer<MetadataImage> listener) {
-        throw unexpected();
+        cluster.listen(listener);
     }
 
     @Override
     public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) {
-        throw unexpected();
-    }
-
-    @Override
-    public CompletableFuture<CallResult<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
-        throw unexpected();
-    }
-
-    @Override
-    public CompletableFuture<CallResult<Done>> createPartitions(
-            String topic, int totalCount, boolean validateOnly) {
-        throw unexpected();
-    }
-
-    @Override
-    public CompletableFuture<CallResult<Done>> alterConfigs(
-            ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
-        throw unexpected();
-    }
-
-    private static Violation unexpected() {
-        return new Violation("a producer has made a request that it should not need");
+        return cluster.await(wanted, timeoutMs);
     }
 }

@@ -42,7 +42,7 @@ final class SimPullClient {
         Sleeper threads = run.threads.of(gateway.process);
         var consumers =
                 new PullConsumers(
-                        run.services(gateway, new SimMemberCalls(run.cluster, gateway, run.ledger)),
+                        run.services(gateway, new SimMemberCalls(run.cluster, gateway)),
                         new PullLimits(1, Long.MAX_VALUE, 0));
         var ended = new CompletableFuture<Void>();
         threads.start(() -> {

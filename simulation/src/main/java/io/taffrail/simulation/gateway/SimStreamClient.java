@@ -67,7 +67,7 @@ final class SimStreamClient {
 
     private void connectAfter(long delayMs) {
         SimGateway gateway = run.cluster.anyGateway();
-        var calls = new SimMemberCalls(run.cluster, gateway, run.ledger);
+        var calls = new SimMemberCalls(run.cluster, gateway);
         GroupServices services = run.services(gateway, calls);
         var bystander = new SimBystander(run.threads.of(gateway.process));
         if (run.purges) {
@@ -297,9 +297,9 @@ final class SimStreamClient {
                 // Long enough for the client to disconnect and the partition to get its next owner.
                 long delayNs = (2_000 + random.nextInt(4_000)) * MS;
                 if (random.nextBoolean()) {
-                    gateway.client.delayNextEnd(delayNs);
+                    gateway.delays.delayNextEnd(delayNs);
                 } else {
-                    gateway.client.delayNextOffsets(delayNs);
+                    gateway.delays.delayNextOffsets(delayNs);
                 }
             }
             gateway.process.run(() ->

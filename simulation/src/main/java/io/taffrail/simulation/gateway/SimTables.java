@@ -1,11 +1,8 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.broker.api.AppendIfHandler;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ConditionalWriter;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.ConditionalProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.ProducerLimits;
@@ -14,22 +11,16 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.table.OpenTransactionWaiter;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.Tables;
-import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Scheduler;
-import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.wire.AppendCondition;
-import io.taffrail.protocol.wire.AppendIfRequest;
-import io.taffrail.protocol.wire.AppendIfResponse;
 import io.taffrail.protocol.wire.AppendOutcome;
 import io.taffrail.simulation.cluster.SimClock;
 import io.taffrail.simulation.transaction.SimCalls;
-import io.taffrail.simulation.transaction.SimLeaders;
 import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /** The production tables and conditional writes, assembled in one gateway process. */
-final class SimTables implements Scheduler, ConditionalWriter {
+final class SimTables implements Scheduler {
 
     private static final long MS = 1_000_000;
     private static final int BYTES_MAX = 1 << 20;
@@ -43,13 +34,13 @@ final class SimTables implements Scheduler, ConditionalWriter {
 
     private final SimGateway gateway;
     private final SimCalls calls;
-    private final SimLeaders leaders;
+
     private final ConditionalProducer producer;
 
     SimTables(SimGateway gateway, SimCalls calls, int deliveryMs) {
         this.gateway = gateway;
         this.calls = calls;
-        this.leaders = new SimLeaders(calls.world(), calls, gateway::image);
+
         var clock = new SimClock(calls.world().scheduler());
         var space = new IndexSpace(HEAP_BYTES, SimTables::file, BYTES_MAX);
         var tables =
@@ -58,7 +49,9 @@ final class SimTables implements Scheduler, ConditionalWriter {
         var limits = new ProducerLimits(BYTES_MAX, FOLLOWERS_WAIT_MS, deliveryMs);
         reader = new TableReader(tables, gateway.client, KnownSchemas.NONE, this);
         transactions = new OpenTransactionWaiter(gateway.client, this);
-        producer = new ConditionalProducer(this, gateway, gateway, limits, clock, this);
+        producer =
+                new ConditionalProducer(
+                        gateway.client, gateway, gateway.cluster.admin(), limits, clock, this);
     }
 
     private static IndexSpace.Block file(long bytes) {
@@ -78,34 +71,6 @@ final class SimTables implements Scheduler, ConditionalWriter {
                                 record,
                                 BYTES_MAX,
                                 condition));
-    }
-
-    @Override
-    public CompletableFuture<CallResult<AppendOutcome>> appendIf(
-            TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs) {
-        byte[] bytes = new byte[batch.remaining()];
-        batch.get(batch.position(), bytes);
-        return leaders.toLeader(
-                partition,
-                (_, found, respond) ->
-                        AppendIfHandler.append(
-                                found,
-                                new AppendIfRequest(
-                                        partition.topic(),
-                                        partition.partition(),
-                                        timeoutMs,
-                                        condition,
-                                        bytes.clone()),
-                                null,
-                                calls.world().scheduler().nowNs(),
-                                response -> respond.accept(outcome(response))));
-    }
-
-    private static CallResult<AppendOutcome> outcome(AppendIfResponse response) {
-        ErrorCode error = ErrorTable.rejection(response.errorCode());
-        return error == null
-                ? CallResult.of(response.outcome())
-                : CallResult.failure(error, String.valueOf(response.message()));
     }
 
     @Override

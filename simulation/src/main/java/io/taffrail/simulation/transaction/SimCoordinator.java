@@ -1,26 +1,27 @@
 package io.taffrail.simulation.transaction;
 
 import io.taffrail.gateway.coordinator.CoordinatorPorts;
+import io.taffrail.gateway.coordinator.api.CoordinatorHandlers;
 import io.taffrail.gateway.coordinator.api.GroupCoordinator;
-import io.taffrail.gateway.coordinator.api.NewProducerIds;
 import io.taffrail.gateway.coordinator.api.TransactionCoordinator;
-import io.taffrail.gateway.coordinator.api.TransactionalCommits;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.gateway.link.api.LinkedCluster;
+import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.link.ControllerLink;
+import io.taffrail.protocol.wire.EndOffsetsRequest;
 import io.taffrail.simulation.cluster.SimClock;
-import io.taffrail.simulation.cluster.SimControllers;
-import io.taffrail.simulation.cluster.SimLink;
 import io.taffrail.simulation.cluster.SimLoop;
 import io.taffrail.simulation.cluster.SimProcess;
+import io.taffrail.simulation.cluster.SimTransport;
 import io.taffrail.simulation.cluster.SimWorld;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A gateway with its coordinators, across restarts. */
 public final class SimCoordinator {
@@ -37,79 +38,93 @@ public final class SimCoordinator {
                     "200");
 
     private final SimWorld world;
-    private final SimCoordinators all;
     private final int id;
-    private final LongSupplier producerIds;
+    private final NodeAddress address;
     private final Random random;
     private Incarnation incarnation;
 
     /** One process and its components. */
     public record Incarnation(
             SimProcess process,
-            SimLink link,
-            GroupCoordinator groups,
-            TransactionCoordinator transactions,
-            TransactionalCommits commits,
-            NewProducerIds ids) {}
+            SimTransport sockets,
+            LinkedCluster cluster,
+            GroupCoordinator groups) {}
 
-    public SimCoordinator(
-            SimWorld world, SimCoordinators all, int id, LongSupplier producerIds, Random random) {
+    public SimCoordinator(SimWorld world, int id, Random random) {
         this.world = world;
-        this.all = all;
         this.id = id;
-        this.producerIds = producerIds;
+        this.address = world.network().newAddress();
         this.random = random;
         this.incarnation = begin();
     }
 
     private Incarnation begin() {
         var process = new SimProcess(world.scheduler());
-        var link = new SimLink(world, id, process, new UUID(random.nextLong(), random.nextLong()));
-        var calls = new SimCalls(world, id, process);
-        var leaders = new SimLeaders(world, calls, link::image);
-        Supplier<CompletableFuture<CallResult<ProducerIdentity>>> free =
-                () ->
-                        CompletableFuture.completedFuture(
-                                CallResult.of(
-                                        new ProducerIdentity(producerIds.getAsLong(), (short) 0)));
+        var clock = new SimClock(world.scheduler());
+        var clientId = new AtomicReference<Supplier<String>>(() -> "");
+        var sockets = new SimTransport(world.network(), id, process, () -> clientId.get().get());
+        sockets.repeatLater(this::isDeliveredAgain);
+        var cluster =
+                new LinkedCluster(id, _ -> sockets.newClient(), () -> AccessRules.NONE, clock);
+        clientId.set(cluster::clientId);
         Supplier<CoordinatorPorts> ports =
                 () ->
                         new CoordinatorPorts(
                                 id,
-                                link::nodeEpoch,
-                                link::image,
-                                leaders,
-                                leaders,
-                                free,
-                                new SimClock(world.scheduler()),
+                                cluster::nodeEpoch,
+                                cluster::image,
+                                cluster.partitions(),
+                                cluster.partitions(),
+                                cluster.admin()::newProducerId,
+                                clock,
                                 new SimLoop(process, MAILBOX_LIMIT),
                                 random);
         var groups = new GroupCoordinator(ports.get(), GROUP_SETTINGS);
-        var transactions =
-                new TransactionCoordinator(
-                        ports.get(), new SimMarkers(world, calls, all, link::image), Map.of());
-        var commits =
-                new TransactionalCommits(groups, claim -> all.verify(calls, link.image(), claim));
-        var begun =
-                new Incarnation(
-                        process,
-                        link,
-                        groups,
+        var transactions = new TransactionCoordinator(ports.get(), cluster.markers(), Map.of());
+        cluster.listen(groups::follow);
+        cluster.listen(transactions::follow);
+        sockets.serve(
+                CoordinatorHandlers.of(groups, cluster::image, cluster.queueLeaders()),
+                cluster::image);
+        sockets.serve(
+                CoordinatorHandlers.ofTransactions(
                         transactions,
-                        commits,
-                        new NewProducerIds(transactions, free));
-        process.run(() -> link.discover(() -> join(begun)));
-        return begun;
+                        groups,
+                        cluster.transactionPartitions(),
+                        cluster::image,
+                        cluster.admin()::newProducerId,
+                        cluster::createInternalTopic,
+                        clock),
+                cluster::image);
+        var incarnationId = new UUID(random.nextLong(), random.nextLong());
+        ControllerLink link =
+                cluster.connect(
+                        world.controllers().linkOf(id, incarnationId, address),
+                        new SimLoop(process, MAILBOX_LIMIT));
+        link.discover()
+                .thenRun(() -> {
+                    sockets.listen(address);
+                    link.register(List.of());
+                });
+        return new Incarnation(process, sockets, cluster, groups);
     }
 
-    private static void join(Incarnation begun) {
-        begun.link().listen(image -> follow(begun, image));
-        begun.link().register(List.of());
+    /**
+     * With transaction version 1, a late marker on a broker could end the next transaction, as it
+     * can in Kafka.
+     */
+    private boolean isDeliveredAgain(ApiMessage request) {
+        return switch (request) {
+            case EndOffsetsRequest _ -> random.nextBoolean();
+            case WriteTxnMarkersRequestData markers ->
+                    markers.markers().stream().allMatch(each -> each.transactionVersion() == 2)
+                            && random.nextInt(20) == 0;
+            default -> false;
+        };
     }
 
-    private static void follow(Incarnation begun, MetadataImage image) {
-        begun.groups().follow(image);
-        begun.transactions().follow(image);
+    public NodeAddress address() {
+        return address;
     }
 
     public int id() {
@@ -122,15 +137,8 @@ public final class SimCoordinator {
 
     /** Kills the process and starts a new one without any state. */
     public void crash() {
-        SimProcess dying = incarnation.process();
-        dying.kill();
-        // The operating system closes the connections.
-        world.network()
-                .send(
-                        id,
-                        SimControllers.ID,
-                        world.controllers().process(),
-                        () -> world.controllers().closed(id, dying));
+        incarnation.sockets().close();
+        incarnation.process().kill();
         incarnation = begin();
     }
 }

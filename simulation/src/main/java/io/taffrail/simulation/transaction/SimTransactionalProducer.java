@@ -1,25 +1,22 @@
 package io.taffrail.simulation.transaction;
 
-import io.taffrail.broker.storage.validation.AppendOrigin;
-import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
-import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
-import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
-import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
-import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
-import io.taffrail.protocol.api.TransactionPartitions.Claim;
+import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.wire.MarkersAwaited;
+import io.taffrail.simulation.cluster.ProduceRequests;
 import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.SimProcess;
+import io.taffrail.simulation.cluster.SimTransport;
 import io.taffrail.simulation.cluster.SimWorld;
 import io.taffrail.simulation.transaction.TransactionLedger.Entry;
 import io.taffrail.simulation.transaction.TransactionLedger.Outcome;
@@ -31,8 +28,24 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +58,7 @@ final class SimTransactionalProducer {
     static final String TOPIC = "payments";
     private static final long MS = 1_000_000;
     private static final int RECORDS_MAX = 3;
+    private static final long TIMEOUT_MS = 1_200;
 
     private final SimWorld world;
     private final SimCoordinators gateways;
@@ -55,8 +69,7 @@ final class SimTransactionalProducer {
     private final Random random;
     private final TransactionLedger ledger;
     private final SimProcess process;
-    private final SimCalls calls;
-    private final SimLeaders leaders;
+    private final NodeClient client;
     private final BatchWriter writer = new BatchWriter(Compression.NONE, 1 << 12);
     private final Map<Integer, Integer> nextSequences = new HashMap<>();
     private ProducerIdentity identity = new ProducerIdentity(-1, (short) -1);
@@ -91,8 +104,7 @@ final class SimTransactionalProducer {
         this.random = random;
         this.ledger = ledger;
         this.process = new SimProcess(world.scheduler());
-        this.calls = new SimCalls(world, address, process);
-        this.leaders = new SimLeaders(world, calls, this::image);
+        this.client = new SimTransport(world.network(), address, process, () -> id).newClient();
         process.run(this::begin);
     }
 
@@ -117,23 +129,57 @@ final class SimTransactionalProducer {
     }
 
     private void begin() {
+        var request =
+                new InitProducerIdRequestData()
+                        .setTransactionalId(id)
+                        .setTransactionTimeoutMs(timeoutMs);
         sendWithRetries(
                 () -> true,
                 () ->
-                        gateways.call(
-                                calls,
-                                coordinatorPartition(),
-                                (gateway, response) ->
-                                        gateway.ids()
-                                                .submit(free ->
-                                                        new Begin(id, timeoutMs, null, free))
-                                                .thenAccept(response)),
-                this::identified,
+                        call(
+                                coordinator(),
+                                request,
+                                5,
+                                InitProducerIdResponseData.class,
+                                InitProducerIdResponseData::errorCode),
+                response ->
+                        identified(
+                                new ProducerIdentity(
+                                        response.producerId(), response.producerEpoch())),
                 _ -> later(this::begin));
     }
 
-    private @Nullable PartitionImage coordinatorPartition() {
-        return CoordinatorPartitioner.partitionOfTransaction(id, image());
+    private @Nullable NodeAddress coordinator() {
+        return ownerOf(CoordinatorPartitioner.partitionOfTransaction(id, image()));
+    }
+
+    private @Nullable NodeAddress ownerOf(@Nullable PartitionImage partition) {
+        SimCoordinator gateway = partition == null ? null : gateways.find(partition.coordinator());
+        return gateway == null ? null : gateway.address();
+    }
+
+    /** Uses several connections, so that a request need not wait for the response to another. */
+    private <R extends ApiMessage> CompletableFuture<CallResult<R>> call(
+            @Nullable NodeAddress node,
+            ApiMessage request,
+            int version,
+            Class<R> type,
+            Function<R, Short> errorCode) {
+        if (node == null) {
+            return CompletableFuture.completedFuture(
+                    CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "no node is known"));
+        }
+        return client.sendExactly(
+                        node, random.nextInt(8), request, (short) version, TIMEOUT_MS, type)
+                .handle((response, failure) -> {
+                    ErrorCode error =
+                            failure == null
+                                    ? ErrorTable.rejection(errorCode.apply(response))
+                                    : ErrorCode.NETWORK_EXCEPTION;
+                    return error == null
+                            ? CallResult.of(response)
+                            : CallResult.failure(error, "the request failed");
+                });
     }
 
     private void identified(ProducerIdentity next) {
@@ -162,19 +208,27 @@ final class SimTransactionalProducer {
         if (bumpsEpoch) {
             write(open, chosen);
         } else {
-            List<TopicPartition> all =
-                    chosen.stream().map(p -> new TopicPartition(TOPIC, p)).toList();
+            var request =
+                    new AddPartitionsToTxnRequestData()
+                            .setV3AndBelowTransactionalId(id)
+                            .setV3AndBelowProducerId(identity.id())
+                            .setV3AndBelowProducerEpoch(identity.epoch());
+            request.v3AndBelowTopics()
+                    .add(new AddPartitionsToTxnTopic().setName(TOPIC).setPartitions(chosen));
             sendInTransaction(
                     open,
                     () ->
-                            gateways.<Boolean>call(
-                                    calls,
-                                    coordinatorPartition(),
-                                    (gateway, response) ->
-                                            gateway.transactions()
-                                                    .submit(new Add(id, identity, all))
-                                                    .thenAccept(done ->
-                                                            response.accept(done.map(_ -> true)))),
+                            call(
+                                    coordinator(),
+                                    request,
+                                    3,
+                                    AddPartitionsToTxnResponseData.class,
+                                    response ->
+                                            response.resultsByTopicV3AndBelow()
+                                                    .find(TOPIC)
+                                                    .resultsByPartition()
+                                                    .find(0)
+                                                    .partitionErrorCode()),
                     () -> write(open, chosen));
         }
     }
@@ -207,27 +261,23 @@ final class SimTransactionalProducer {
     }
 
     private CompletableFuture<? extends CallResult<?>> append(int partition, ByteBuffer batch) {
-        Claim claim = claim(TOPIC, partition);
+
         if (bumpsEpoch && random.nextInt(20) == 0) {
             // An abandoned connection may still deliver the request. With transaction version 1,
             // the next transaction would include it, as it would in Kafka.
-            world.scheduler()
-                    .after(random.nextInt(3_000) * MS, () -> send(partition, batch, claim));
+            world.scheduler().after(random.nextInt(3_000) * MS, () -> send(partition, batch));
         }
-        return send(partition, batch, claim);
+        return send(partition, batch);
     }
 
-    private CompletableFuture<? extends CallResult<?>> send(
-            int partition, ByteBuffer batch, Claim claim) {
-        return leaders.append(
-                new TopicPartition(TOPIC, partition),
-                batch,
-                AppendOrigin.CLIENT,
-                broker -> new SimTransaction(world, gateways, broker, claim));
-    }
-
-    private Claim claim(String topic, int partition) {
-        return new Claim(id, identity.id(), identity.epoch(), topic, partition, bumpsEpoch);
+    private CompletableFuture<? extends CallResult<?>> send(int partition, ByteBuffer batch) {
+        PartitionImage known = image().partition(TOPIC, partition);
+        return call(
+                known == null || !known.hasLeader() ? null : world.broker(known.leader()).address(),
+                ProduceRequests.of(TOPIC, partition, batch).setTransactionalId(id),
+                bumpsEpoch ? 12 : 11,
+                ProduceResponseData.class,
+                response -> ProduceRequests.resultOf(response).errorCode());
     }
 
     private void onResponse(Open open, boolean hasOffset) {
@@ -244,9 +294,18 @@ final class SimTransactionalProducer {
     }
 
     private void commitOffset(Open open) {
-        var offset = new Offset(new TopicPartition(TOPIC, 0), null, open.entry.number(), -1, null);
+        var offset = new TxnOffsetCommitRequestPartition().setCommittedOffset(open.entry.number());
         var commit =
-                new Commit(id, "", null, -1, -1, ErrorCode.ILLEGAL_GENERATION, List.of(offset));
+                new TxnOffsetCommitRequestData()
+                        .setTransactionalId(id)
+                        .setGroupId(id)
+                        .setProducerId(identity.id())
+                        .setProducerEpoch(identity.epoch())
+                        .setTopics(
+                                List.of(
+                                        new TxnOffsetCommitRequestTopic()
+                                                .setName(TOPIC)
+                                                .setPartitions(List.of(offset))));
         Runnable next = () -> end(open, random.nextInt(4) > 0);
         if (bumpsEpoch) {
             sendInTransaction(open, () -> commitOffset(commit), next);
@@ -259,54 +318,59 @@ final class SimTransactionalProducer {
     }
 
     private CompletableFuture<? extends CallResult<?>> addGroup() {
-        var offsetsPartition = new TopicPartition(CoordinatedTopics.CONSUMER_OFFSETS, 0);
-        return gateways.<Boolean>call(
-                calls,
-                coordinatorPartition(),
-                (gateway, response) ->
-                        gateway.transactions()
-                                .submit(new Add(id, identity, List.of(offsetsPartition)))
-                                .thenAccept(done -> response.accept(done.map(_ -> true))));
+        var request =
+                new AddOffsetsToTxnRequestData()
+                        .setTransactionalId(id)
+                        .setGroupId(id)
+                        .setProducerId(identity.id())
+                        .setProducerEpoch(identity.epoch());
+        return call(
+                coordinator(),
+                request,
+                4,
+                AddOffsetsToTxnResponseData.class,
+                AddOffsetsToTxnResponseData::errorCode);
     }
 
-    private CompletableFuture<? extends CallResult<?>> commitOffset(Commit commit) {
-        Claim claim = claim(CoordinatedTopics.CONSUMER_OFFSETS, 0);
-        return gateways.<Boolean>call(
-                calls,
-                CoordinatorPartitioner.partitionOf(id, image()),
-                (gateway, response) ->
-                        gateway.commits()
-                                .commit(commit, claim)
-                                .thenAccept(done -> response.accept(done.map(_ -> true))));
+    private CompletableFuture<? extends CallResult<?>> commitOffset(
+            TxnOffsetCommitRequestData commit) {
+        return call(
+                ownerOf(CoordinatorPartitioner.partitionOf(id, image())),
+                commit,
+                bumpsEpoch ? 5 : 4,
+                TxnOffsetCommitResponseData.class,
+                response -> response.topics().getFirst().partitions().getFirst().errorCode());
     }
 
     private void end(Open open, boolean isCommitted) {
         open.isOver = true;
         open.entry.outcome(isCommitted ? Outcome.UNKNOWN : Outcome.NOT_COMMITTED);
         ProducerIdentity ended = identity;
-        boolean awaitsMarkers = random.nextBoolean();
+        var plain =
+                new EndTxnRequestData()
+                        .setTransactionalId(id)
+                        .setProducerId(ended.id())
+                        .setProducerEpoch(ended.epoch())
+                        .setCommitted(isCommitted);
+        ApiMessage request = random.nextBoolean() ? MarkersAwaited.in(plain) : plain;
         sendWithRetries(
                 () -> true,
                 () ->
-                        gateways.<ProducerIdentity>call(
-                                calls,
-                                coordinatorPartition(),
-                                (gateway, response) ->
-                                        gateway.ids()
-                                                .submit(free ->
-                                                        new End(
-                                                                id,
-                                                                ended,
-                                                                isCommitted,
-                                                                bumpsEpoch,
-                                                                awaitsMarkers,
-                                                                free))
-                                                .thenAccept(response)),
-                next -> {
+                        call(
+                                coordinator(),
+                                request,
+                                bumpsEpoch ? 5 : 4,
+                                EndTxnResponseData.class,
+                                EndTxnResponseData::errorCode),
+                response -> {
                     if (isCommitted) {
                         open.entry.outcome(Outcome.COMMITTED);
                     }
-                    identified(next);
+                    identified(
+                            bumpsEpoch
+                                    ? new ProducerIdentity(
+                                            response.producerId(), response.producerEpoch())
+                                    : ended);
                 },
                 why -> {
                     if (why.reason() == ErrorCode.TRANSACTION_ABORTABLE) {

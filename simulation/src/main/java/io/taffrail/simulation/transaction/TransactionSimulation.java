@@ -55,7 +55,7 @@ public final class TransactionSimulation {
     private final List<SimTransactionalProducer> producers = new ArrayList<>();
     private final int partitions;
     private final int ids;
-    private long nextProducerId = 1;
+
     private int nextAddress = FIRST_CLIENT;
     private long events;
 
@@ -167,11 +167,7 @@ public final class TransactionSimulation {
         for (int i = 0; i < GATEWAYS; i++) {
             gateways.add(
                     new SimCoordinator(
-                            world,
-                            gateways,
-                            SimCoordinators.FIRST_ID + i,
-                            () -> nextProducerId++,
-                            new Random(random.nextLong())));
+                            world, SimCoordinators.FIRST_ID + i, new Random(random.nextLong())));
         }
         await("all nodes to register", 5_000, this::areAllActive);
         createTopic(SimTransactionalProducer.TOPIC, partitions);

@@ -63,6 +63,9 @@ class QueueScenarioTest {
 
     @Test
     void onlyTheFirstRequestWaitsForUnavailableState() {
+        // The broker cannot create the state topic.
+
+        world.controllers().changeLeader(60_000);
         assertThat(await(send(Action.CREATE, -1, -1)).error().reason())
                 .isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE);
 
@@ -71,6 +74,7 @@ class QueueScenarioTest {
         assertThat(second).isDone();
         assertThat(second.join().error().message()).contains(QueueStateTopic.NAME);
 
+        pass(65_000 * MS);
         create(QueueStateTopic.NAME);
         assertThat(await(send(Action.CREATE, -1, -1))).isEqualTo(QueueResult.DONE);
     }

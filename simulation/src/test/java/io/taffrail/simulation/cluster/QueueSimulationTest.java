@@ -55,7 +55,7 @@ class QueueSimulationTest {
         "a failed dead letter counts as written, DeadLetters, isWritten, TRUE",
         "the next record of a key does not wait for the write, Queue, mustFollowStoredOutcomes, NOTHING",
         "a late write replaces a newer one, StateTable, isNewer, TRUE",
-        "the state log is read before it is complete, StateTable, showsAll, TRUE",
+        "the state log is read before it is complete, StateTable, isFullyVisible, TRUE",
     })
     void findsRarePlantedBugs(String what, String className, String method, Behaviour behaviour)
             throws Exception {

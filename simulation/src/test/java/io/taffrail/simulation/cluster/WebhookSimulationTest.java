@@ -35,7 +35,7 @@ class WebhookSimulationTest {
     @ParameterizedTest(name = "{0}")
     @Tag("slow")
     @CsvSource({
-        "an error status counts as a delivery, Outcome, ofStatus, FIRST_CONSTANT",
+        "an error status counts as a delivery, AttemptOutcome, ofStatus, FIRST_CONSTANT",
         "there is no age limit, DeliveryPolicy, isCheckDue, NOTHING",
         "a record is rejected without a check, DeliveryPolicy, followsAcceptedCheck, TRUE",
         "a request outlasts its lock, Dispatcher, returnExpiring, NOTHING",

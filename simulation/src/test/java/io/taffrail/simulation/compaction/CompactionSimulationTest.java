@@ -43,12 +43,12 @@ class CompactionSimulationTest {
         "tombstones go at once, storage.compact.KeptRecords, saturatedSum",
         "producers are forgotten with their records, storage.compact.KeptRecords, isLastOfProducer",
         "offsets are left out, storage.compact.KeptRecords, leaveGap",
-        "a cut log still counts as compacted, storage.directory.DirectoryCheckpoints, beforeCut",
+        "a cut log still counts as compacted, storage.directory.DirectoryCheckpoints, beforeTruncation",
         "a new segment is not synced, storage.segment.Segment, filesToSync",
-        "records of other keys go too, storage.compact.KeyOffsets, placeOf",
+        "records of other keys go too, storage.compact.KeyOffsets, slotOf",
         "aborted records win keys, storage.read.AbortedBatches, lookAhead",
         "an index of aborted transactions is lost with the power, storage.log.ProducerRecovery, add",
-        "what is not replicated counts as ended, storage.producer.OpenTransactions, awaitReplication",
+        "what is not replicated counts as ended, storage.producer.UnstableTransactions, awaitReplication",
     })
     @Tag("slow")
     void aPlantedBugIsFound(String what, String className, String methodName) throws Exception {

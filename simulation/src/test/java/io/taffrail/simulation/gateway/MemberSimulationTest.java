@@ -68,7 +68,7 @@ class MemberSimulationTest {
         "a marker stays unacknowledged, consume.MemberPartitions, passGap, NOTHING, 30",
         "an automatic commit undoes an explicit one, consume.MemberPartitions, committedByClient, NOTHING, 192",
         "a response that was not written is acknowledged, consume.PullPolls, unsent, NOTHING, 12",
-        "a transaction is not fenced, coordinator.group.consumer.CommitRules, judge, NOTHING, 46",
+        "a transaction is not fenced, coordinator.group.consumer.CommitRules, validate, NOTHING, 46",
         "a cursor applies to a recreated topic, stream.ResumeToken, isOf, TRUE, 41",
         "a socket commits in a recreated topic, consume.MemberPartitions, replacesDeleted, NOTHING, 16",
         "a REST consumer commits in a recreated topic, consume.MemberPartitions, isOfDeleted, NOTHING, 90",

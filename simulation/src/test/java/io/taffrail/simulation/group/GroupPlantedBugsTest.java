@@ -15,11 +15,11 @@ class GroupPlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "what a log says is passed over, coordinator.CoordinatorLoader, onRecord, NOTHING",
+        "the log is not replayed, coordinator.CoordinatorLoader, onRecord, NOTHING",
         "an isolated gateway keeps its members, coordinator.Ownership, check, NOTHING",
         "an earlier write confirms an offset, coordinator.CoordinatorLogWriter, isLastBatchInFlight, NOTHING",
         "timers are not set, coordinator.CoordinatorTimers, schedule, NOTHING",
-        "commits of the overtaken are taken, coordinator.group.offsets.CommitChecks, judge, NOTHING",
+        "commits of the overtaken are taken, coordinator.group.offsets.CommitChecks, validate, NOTHING",
         "sessions never end, coordinator.group.consumer.MemberTimeouts, expire, NOTHING",
         "a partition is given before it is free, coordinator.group.consumer.PartitionOwners, isFreeFor, TRUE",
         "revocations are not waited for, coordinator.group.consumer.Reconciliation, stillOwns, NOTHING",
@@ -29,8 +29,8 @@ class GroupPlantedBugsTest {
         "loaded classic members get no session, coordinator.group.classic.ClassicProtocol, onLoaded, NOTHING",
         "commits of another generation are taken, coordinator.group.classic.MemberValidation, ofCommit, NOTHING",
         "members that convert get no session, coordinator.group.convert.Upgrade, beginSession, NOTHING",
-        "a member that is thrown out does not come back, link.GroupMember, rejoin, NOTHING",
-        "a member does not let go, link.GroupMember, onLetGo, NOTHING",
+        "a removed member does not rejoin, link.GroupMember, rejoin, NOTHING",
+        "a member does not revoke its partitions, link.GroupMember, onRevocationComplete, NOTHING",
     })
     void isFound(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {
@@ -40,9 +40,9 @@ class GroupPlantedBugsTest {
     @ParameterizedTest(name = "{0}")
     @Tag("swarm")
     @CsvSource({
-        "offsets are told without asking the log, coordinator.CoordinatorLogWriter, isIdle, NOTHING",
-        "what was sent before a stint is taken, coordinator.OwnershipPeriod, mayBeOvertaken, NOTHING",
-        "a gateway goes on as in its earlier run, coordinator.CoordinatorRuntime, isOfThisRun, TRUE",
+        "offsets are returned without confirming ownership, coordinator.CoordinatorLogWriter, isIdle, NOTHING",
+        "a request from before the ownership is accepted, coordinator.OwnershipPeriod, mayBeOvertaken, NOTHING",
+        "a restarted gateway resumes its old ownership, coordinator.CoordinatorRuntime, isOfThisRun, TRUE",
     })
     void isFoundBySome(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {

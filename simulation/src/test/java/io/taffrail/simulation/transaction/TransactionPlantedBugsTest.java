@@ -15,9 +15,9 @@ class TransactionPlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "partitions are not told, transaction.TransactionMachine, tellPartitions, NOTHING",
+        "markers are not sent, transaction.TransactionMachine, sendMarkers, NOTHING",
         "a late end commits the offsets of the next transaction, group.offsets.TransactionalOffsets, isOfAnotherTransaction, NOTHING",
-        "fenced producers go on, transaction.ProducerSuccession, objection, NOTHING",
+        "fenced producers continue, transaction.ProducerSuccession, validate, NOTHING",
         "offsets do not wait for their transaction, group.offsets.OpenOffsets, put, NOTHING",
     })
     void isFoundInCoordinators(String what, String className, String method, Behaviour behaviour)
@@ -30,9 +30,9 @@ class TransactionPlantedBugsTest {
     @CsvSource({
         "transactions never time out, transaction.TransactionMachine, abort, NOTHING",
         "markers are not sent again, markers.MarkerDelivery, routeLater, NOTHING",
-        "all count as told when one is, markers.Delivery, isDone, TRUE",
-        "a gateway counts markers as written that were refused, markers.MarkerDelivery, isSettled, TRUE",
-        "a late word ends the offsets of the next transaction, group.offsets.TransactionalOffsets, isEnded, TRUE",
+        "one written marker completes all, markers.PendingMarkers, isDone, TRUE",
+        "a gateway counts markers as written that were rejected, markers.MarkerDelivery, isSettled, TRUE",
+        "a late request ends the offsets of the next transaction, group.offsets.TransactionalOffsets, isEnded, TRUE",
     })
     void isFoundInCoordinatorsLater(
             String what, String className, String method, Behaviour behaviour) throws Exception {
@@ -42,9 +42,9 @@ class TransactionPlantedBugsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a late marker ends the next transaction, storage.producer.ProducerStates, checkMarker, FIRST_CONSTANT",
-        "an end counts before it is replicated, storage.producer.OpenTransactions, awaitReplication, NOTHING",
+        "an end counts before it is replicated, storage.producer.UnstableTransactions, awaitReplication, NOTHING",
         "a start is not confirmed, storage.log.ProducerCheck, unconfirmed, NOTHING",
-        "an open transaction holds nothing back, storage.producer.OpenTransactions, begin, NOTHING",
+        "an open transaction holds nothing back, storage.producer.UnstableTransactions, begin, NOTHING",
     })
     void isFoundInBrokers(String what, String className, String method, Behaviour behaviour)
             throws Exception {

@@ -1,7 +1,7 @@
 package io.taffrail.broker.queue.api;
 
 import io.taffrail.broker.queue.Queues;
-import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -25,10 +25,8 @@ public final class QueueHandlers {
 
     private QueueHandlers() {}
 
-    public static List<ApiHandler> all(int nodeId, Queues queues) {
-        var sessions =
-                new ShareSessions(
-                        queues, NodeMemory.OF_PROCESS.pool(NodeMemory.Use.FETCH_SESSIONS));
+    public static List<ApiHandler> all(int nodeId, Queues queues, SharedPool sessionMemory) {
+        var sessions = new ShareSessions(queues, sessionMemory);
         return List.of(
                 new ShareFetchHandler(nodeId, queues, sessions),
                 new ShareAcknowledgeHandler(queues, sessions),

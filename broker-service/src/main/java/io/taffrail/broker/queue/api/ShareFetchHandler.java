@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -268,9 +267,8 @@ final class ShareFetchHandler implements ApiHandler {
         if (waitMs <= 0 || keys.isEmpty() || !denied.isEmpty()) {
             fetch.expire();
         } else {
-            var timeout =
-                    exchange.executor().schedule(fetch::expire, waitMs, TimeUnit.MILLISECONDS);
-            var unused = done.thenRun(() -> timeout.cancel(false));
+            var timeout = exchange.executor().schedule(waitMs, fetch::expire);
+            var unused = done.thenRun(timeout::cancel);
             exchange.onInterrupt(fetch::expire);
         }
         return denied.isEmpty()

@@ -8,7 +8,7 @@ import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -68,6 +68,7 @@ public final class WireQueuePorts {
             Function<MetadataImage, EffectiveConfigs> configs,
             Supplier<AccessRules> rules,
             Unauthenticated unauthenticated,
+            SharedPool memory,
             Clock clock) {
         var wire = new WireQueuePorts(client, link);
         var queues =
@@ -81,7 +82,7 @@ public final class WireQueuePorts {
                                 wire::change,
                                 wire::createStateTopic,
                                 wire::produce,
-                                NodeMemory.OF_PROCESS.pool(NodeMemory.Use.QUEUE_STATE),
+                                memory,
                                 rules,
                                 unauthenticated));
         link.listen(queues::follow);

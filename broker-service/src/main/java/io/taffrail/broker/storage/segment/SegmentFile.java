@@ -36,6 +36,9 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
 
     private volatile @Nullable AppendFile file;
 
+    /** False on a simulated disk. Known once the file has been open, as it has for any read. */
+    private volatile boolean hasChannel = true;
+
     /** The operations in progress, or a negative state. */
     private volatile int users = NOT_OPEN;
 
@@ -120,6 +123,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
             throw new NoSuchFileException(path.toString());
         }
         file = kind.equals(LogFiles.LOG) ? disk.openForRecords(path) : disk.open(path);
+        hasChannel = Objects.requireNonNull(file).channelOrNull() != null;
         exists = true;
         users = 1;
         disk.volume().openFiles().opened(this);
@@ -282,8 +286,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
 
     @Override
     public @Nullable SharedChannel channelOrNull() {
-        AppendFile opened = file;
-        return opened != null && opened.channelOrNull() == null ? null : this;
+        return hasChannel ? this : null;
     }
 
     @Override

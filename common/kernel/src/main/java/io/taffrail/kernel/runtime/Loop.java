@@ -4,7 +4,7 @@ package io.taffrail.kernel.runtime;
  * An event loop: one thread that runs tasks one at a time, in submission order. Only that thread
  * accesses the loop's state, so the state needs no lock.
  */
-public interface Loop {
+public interface Loop extends TimedExecutor {
 
     /**
      * Queues a task unless the mailbox is full. A caller that gets {@code false} must apply
@@ -18,10 +18,8 @@ public interface Loop {
      * Queues a task regardless of the mailbox limit. Use it only to complete work that was admitted
      * through {@link #offer}, which limits the number of such tasks.
      */
+    @Override
     void execute(Runnable task);
-
-    /** Runs the task on this loop once {@code delayMs} have passed, unless it is cancelled. */
-    Timer schedule(long delayMs, Runnable task);
 
     /**
      * Runs the task on this loop after all tasks that are currently queued, before the loop sleeps.

@@ -1,25 +1,10 @@
 package io.taffrail.protocol.client;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.GlobalEventExecutor;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.security.PeerSecurity;
-import io.taffrail.protocol.wire.Encryption;
-import io.taffrail.protocol.wire.FrameReader;
-import io.taffrail.protocol.wire.NettyTransport;
 import io.taffrail.protocol.wire.Requester;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,26 +20,13 @@ public final class NodeClient implements AutoCloseable {
     /** The highest version that both nodes support. */
     public static final int HIGHEST_COMMON = -1;
 
-    static final String CLOSED = "is no longer contacted, because this node is shutting down";
-    private static final int RESPONSE_BYTES_MIN = 4;
+    private final Transport transport;
+    private final long requestTimeoutMs;
 
-    private final ClientConfig config;
-    private final Supplier<String> clientId;
-    private final Function<NodeAddress, PeerSecurity> security;
-    private final EventLoopGroup group;
-    private final ConcurrentHashMap<Lane, NodeConnection> connections = new ConcurrentHashMap<>();
-
-    /** All open sockets. Once the group is closed, it closes any socket that is added. */
-    private final ChannelGroup sockets =
-            new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-
-    private volatile boolean isClosed;
-
-    /**
-     * A node responds in order, so slow requests (a fetch) must not share a connection with fast
-     * ones (a produce). Each lane has its own connection.
-     */
-    private record Lane(NodeAddress address, int lane) {}
+    public NodeClient(ClientConfig config, Transport transport) {
+        this.transport = transport;
+        this.requestTimeoutMs = config.requestTimeoutMs();
+    }
 
     public NodeClient(ClientConfig config) {
         this(config, config::clientId);
@@ -64,7 +36,7 @@ public final class NodeClient implements AutoCloseable {
      * @param clientId supplies the client id of each request; called on event loops
      */
     public NodeClient(ClientConfig config, Supplier<String> clientId) {
-        this(config, clientId, address -> PeerSecurity.NONE);
+        this(config, new SocketTransport(config, clientId, address -> PeerSecurity.NONE));
     }
 
     /**
@@ -78,7 +50,7 @@ public final class NodeClient implements AutoCloseable {
             Supplier<String> clientId,
             NodeSecurity security,
             Predicate<NodeAddress> isController) {
-        this(config, clientId, at(security, isController));
+        this(config, new SocketTransport(config, clientId, at(security, isController)));
     }
 
     private static Function<NodeAddress, PeerSecurity> at(
@@ -88,20 +60,10 @@ public final class NodeClient implements AutoCloseable {
         return address -> isController.test(address) ? ofControllers : ofPeers;
     }
 
-    private NodeClient(
-            ClientConfig config,
-            Supplier<String> clientId,
-            Function<NodeAddress, PeerSecurity> security) {
-        this.config = config;
-        this.clientId = clientId;
-        this.security = security;
-        this.group = NettyTransport.group(config.ioThreads(), config.clientId() + "-io");
-    }
-
     /** Sends on the first lane, with the configured timeout. */
     public <T extends ApiMessage> CompletableFuture<T> send(
             NodeAddress address, ApiMessage request, Class<T> responseType) {
-        return send(address, 0, request, config.requestTimeoutMs(), responseType);
+        return send(address, 0, request, requestTimeoutMs, responseType);
     }
 
     /**
@@ -162,17 +124,9 @@ public final class NodeClient implements AutoCloseable {
             @Nullable Requester requester,
             long timeoutMs,
             Class<T> responseType) {
-        var response = new CompletableFuture<ApiMessage>();
-        if (isClosed) {
-            response.completeExceptionally(closed(address));
-            return response.thenApply(responseType::cast);
-        }
-        // Requests are queued on the connection immediately, so that they keep their order while it
-        // is being opened.
-        connections
-                .computeIfAbsent(new Lane(address, lane), this::open)
-                .send(request, version, requester, timeoutMs, response);
-        return response.thenApply(responseType::cast);
+        return transport
+                .send(new NodeRequest(address, lane, request, version, requester, timeoutMs, true))
+                .thenApply(responseType::cast);
     }
 
     /**
@@ -183,112 +137,21 @@ public final class NodeClient implements AutoCloseable {
      */
     public CompletableFuture<Void> sendOneWay(
             NodeAddress address, int lane, ApiMessage request, long timeoutMs) {
-        if (isClosed) {
-            return CompletableFuture.failedFuture(closed(address));
-        }
-        var written = new CompletableFuture<ApiMessage>();
-        connections
-                .computeIfAbsent(new Lane(address, lane), this::open)
-                .sendOneWay(request, timeoutMs, written);
-        return written.thenAccept(sent -> {});
+        return transport
+                .send(
+                        new NodeRequest(
+                                address, lane, request, HIGHEST_COMMON, null, timeoutMs, false))
+                .thenAccept(_ -> {});
     }
 
     /** One of the client's threads, for state that its responses change. Tasks must not block. */
-    public ScheduledExecutorService eventLoop() {
-        return group.next();
+    public TimedExecutor eventLoop() {
+        return transport.eventLoop();
     }
 
-    private static NodeUnavailable closed(NodeAddress address) {
-        return new NodeUnavailable("node " + address + " " + CLOSED, null);
-    }
-
-    private NodeConnection open(Lane lane) {
-        EventLoop loop = group.next();
-        PeerSecurity peerSecurity = security.apply(lane.address());
-        var connection =
-                new NodeConnection(
-                        lane.address(),
-                        config,
-                        clientId,
-                        peerSecurity,
-                        loop,
-                        closed -> connections.remove(lane, closed));
-        connect(
-                lane.address(),
-                connection,
-                loop,
-                peerSecurity,
-                peerSecurity.newSslHandler(lane.address().host(), lane.address().port()));
-        return connection;
-    }
-
-    /**
-     * @param sslHandler null for plaintext
-     */
-    private void connect(
-            NodeAddress address,
-            NodeConnection connection,
-            EventLoop loop,
-            PeerSecurity peerSecurity,
-            @Nullable SslHandler sslHandler) {
-        var initializer =
-                new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        sockets.add(channel);
-                        if (sslHandler == null) {
-                            begin(channel, connection);
-                            return;
-                        }
-                        channel.pipeline().addLast(Encryption.handlers(sslHandler));
-                        sslHandler
-                                .handshakeFuture()
-                                .addListener(done -> {
-                                    if (done.isSuccess()) {
-                                        begin(channel, connection);
-                                    } else if (peerSecurity.isTransition()) {
-                                        connect(address, connection, loop, peerSecurity, null);
-                                    } else {
-                                        connection.closeBecause(
-                                                "failed the TLS handshake: " + done.cause(),
-                                                done.cause());
-                                    }
-                                });
-                    }
-                };
-        new Bootstrap()
-                .group(loop)
-                .channel(NettyTransport.channel())
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, config.connectTimeoutMs())
-                .handler(initializer)
-                .connect(address.host(), address.port())
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        connection.closeBecause("cannot be reached", done.cause());
-                    }
-                });
-    }
-
-    private void begin(Channel channel, NodeConnection connection) {
-        channel.pipeline()
-                .addLast(
-                        new FrameReader(
-                                RESPONSE_BYTES_MIN,
-                                config.responseBytesMax(),
-                                FrameReader.Gate.ON_HEAP))
-                .addLast(connection);
-    }
-
-    /**
-     * Closes the connections and waits for their event loops to stop. Later requests fail
-     * immediately. The sockets are closed explicitly, because an event loop may stop without
-     * closing them, and the peer would not notice the disconnect.
-     */
+    /** Later requests fail immediately. */
     @Override
     public void close() {
-        isClosed = true;
-        sockets.close().awaitUninterruptibly();
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+        transport.close();
     }
 }

@@ -167,42 +167,15 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /**
-     * Any thread. The future fails with {@link NodeUnavailable} if no response arrives.
-     *
-     * @param requester the user on whose behalf it is sent; null for this node
-     */
-    void send(
-            ApiMessage request,
-            int wantedVersion,
-            @Nullable Requester requester,
-            long timeoutMs,
-            CompletableFuture<ApiMessage> response) {
-        var api = ApiCatalog.get(request.apiKey());
-        enqueue(
-                new PendingNodeRequest(
-                        api, request, response, wantedVersion, requester, timeoutMs, true));
-    }
-
-    /**
-     * Sends a request that has no response. Any thread. The future completes with the request
-     * itself once its last byte is written.
-     */
-    void sendOneWay(ApiMessage request, long timeoutMs, CompletableFuture<ApiMessage> written) {
-        var api = ApiCatalog.get(request.apiKey());
-        enqueue(
-                new PendingNodeRequest(
-                        api, request, written, NodeClient.HIGHEST_COMMON, null, timeoutMs, false));
-    }
-
-    private void enqueue(PendingNodeRequest pending) {
+    /** Any thread. The result fails with {@link NodeUnavailable} if no response arrives. */
+    void enqueue(PendingNodeRequest pending) {
         if (loop.inEventLoop()) {
             send(pending);
         } else {
             try {
                 loop.execute(() -> send(pending));
             } catch (RejectedExecutionException stopped) {
-                pending.result.completeExceptionally(unavailable(NodeClient.CLOSED, stopped));
+                pending.result.completeExceptionally(unavailable(SocketTransport.CLOSED, stopped));
             }
         }
     }

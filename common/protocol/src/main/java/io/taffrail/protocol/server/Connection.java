@@ -11,11 +11,13 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.util.concurrent.EventExecutor;
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.security.ListenerSecurity;
+import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.MalformedFrame;
 import io.taffrail.protocol.wire.NettyTransport;
@@ -40,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * stops before a request that cannot run yet, so a client that pipelines without limit blocks on
  * its own socket.
  */
-final class Connection extends ChannelInboundHandlerAdapter {
+final class Connection extends ChannelInboundHandlerAdapter implements RequestSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
@@ -52,6 +54,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final int BACKLOG_BYTES_MAX = 256 * 1024;
 
     private final Channel channel;
+    private final TimedExecutor executor;
     private final String listener;
     private final ServerConfig config;
     private final LongAdder heldBytes;
@@ -90,6 +93,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             NodeConnectionReserve.@Nullable Candidate candidate) {
         this.candidate = candidate;
         this.channel = channel;
+        this.executor = NettyTransport.timed(channel.eventLoop());
         this.listener = listener;
         this.config = config;
         this.heldBytes = heldBytes;
@@ -195,12 +199,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
      * Otherwise its software name and client id must be those of a node, and it must have the
      * permission that replication needs.
      */
-    boolean isInternal() {
+    @Override
+    public boolean isInternal() {
         return access.caller().isNode()
                 || name.isNode() && access.current().allowsOnCluster(Operation.CLUSTER_ACTION);
     }
 
-    long nanoTime() {
+    @Override
+    public long nanoTime() {
         return clock.nanoTime();
     }
 
@@ -208,7 +214,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return closing;
     }
 
-    boolean isShortOfResponseMemory() {
+    @Override
+    public boolean isShortOfResponseMemory() {
         return config.memory().pool(NodeMemory.Use.RESPONSES).isExhausted() && !isInternal();
     }
 
@@ -255,7 +262,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    List<Exchange> inFlight() {
+    @Override
+    public List<Exchange> inFlight() {
         return List.copyOf(inFlight);
     }
 
@@ -268,8 +276,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         channel.close();
     }
 
-    /** Closes the connection and logs the reason. Any thread. */
-    void reject(@Nullable String why) {
+    @Override
+    public void reject(@Nullable String why) {
         onLoop(() -> {
             if (!closing) {
                 closing = true;
@@ -284,13 +292,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
      * Runs the task on the event loop, immediately if called there. If the listener has closed, the
      * task is dropped: no client is waiting, and an exception would look like a bug in the handler.
      */
-    void onLoop(Runnable task) {
-        if (executor().inEventLoop()) {
+    @Override
+    public void onLoop(Runnable task) {
+        if (channel.eventLoop().inEventLoop()) {
             task.run();
             return;
         }
         try {
-            NettyTransport.execute(executor(), task);
+            NettyTransport.execute(channel.eventLoop(), task);
         } catch (RejectedExecutionException closed) {
             LOG.debug("the listener of {} has closed", peer(), closed);
         }
@@ -300,7 +309,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
      * Sends the responses that are ready. Called on the event loop when a response or room for one
      * becomes available.
      */
-    void onResponseReady() {
+    @Override
+    public void onResponseReady() {
         writeResponses();
         outbound.flush();
         if (outbound.backlogBytes() > 0) {
@@ -381,8 +391,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         channel.writeAndFlush(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
     }
 
-    /** Schedules the task on the event loop, if the connection is still open. Any thread. */
-    void schedule(Runnable task, long ms) {
+    @Override
+    public void schedule(Runnable task, long ms) {
         if (channel.isActive()) {
             onLoop(() -> channel.eventLoop().schedule(task, ms, TimeUnit.MILLISECONDS));
         }
@@ -398,23 +408,42 @@ final class Connection extends ChannelInboundHandlerAdapter {
         intake.resume();
     }
 
-    EventExecutor executor() {
-        return channel.eventLoop();
+    @Override
+    public TimedExecutor executor() {
+        return executor;
+    }
+
+    @Override
+    public Access currentAccess() {
+        return access.current();
+    }
+
+    @Override
+    public void onDenied(Api api) {
+        authenticator.onDenied(api);
+    }
+
+    @Override
+    public void pauseReading(long ms) {
+        pause.begin(ms);
     }
 
     /**
      * The earliest time at which any request read from now on can have been sent. On the event
      * loop.
      */
-    long sentAfterNs() {
+    @Override
+    public long sentAfterNs() {
         return sentAfterNs;
     }
 
-    boolean isActive() {
+    @Override
+    public boolean isActive() {
         return channel.isActive();
     }
 
-    void onClose(Runnable action) {
+    @Override
+    public void onClose(Runnable action) {
         channel.closeFuture().addListener(future -> action.run());
     }
 
@@ -422,19 +451,23 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return access;
     }
 
-    ConnectionAuthenticator authenticator() {
+    @Override
+    public ConnectionAuthenticator authenticator() {
         return authenticator;
     }
 
-    String listener() {
+    @Override
+    public String listener() {
         return listener;
     }
 
-    InetSocketAddress peer() {
+    @Override
+    public InetSocketAddress peer() {
         return (InetSocketAddress) channel.remoteAddress();
     }
 
-    InetSocketAddress local() {
+    @Override
+    public InetSocketAddress local() {
         return (InetSocketAddress) channel.localAddress();
     }
 }

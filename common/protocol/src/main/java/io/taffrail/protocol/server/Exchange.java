@@ -1,14 +1,15 @@
 package io.taffrail.protocol.server;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.util.concurrent.EventExecutor;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.memory.WriteSource;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.Requester;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.ApiException;
@@ -28,7 +29,7 @@ public final class Exchange {
 
     private static final long LONG_HOLD_NS = 1_000_000_000;
 
-    private final Connection connection;
+    private final RequestSource connection;
     private final Api api;
     private final short version;
     private final int correlationId;
@@ -57,7 +58,9 @@ public final class Exchange {
 
     /** State shared by an exchange and all its translations. */
     private static final class Shared {
-        final Intake.Leases leases;
+        /** Null for a request that did not arrive on a socket. */
+        final Intake.@Nullable Leases leases;
+
         volatile boolean isLast;
         volatile boolean isWrite;
         volatile boolean isStalled;
@@ -65,20 +68,20 @@ public final class Exchange {
         final AtomicBoolean holdsFrame = new AtomicBoolean(true);
         @Nullable Runnable onInterrupt;
 
-        Shared(Intake.Leases leases) {
+        Shared(Intake.@Nullable Leases leases) {
             this.leases = leases;
         }
     }
 
     Exchange(
-            Connection connection,
+            RequestSource connection,
             Api api,
             short version,
             int correlationId,
             @Nullable String clientId,
             ApiMessage request,
             ByteBuf frame,
-            Intake.Leases leases,
+            Intake.@Nullable Leases leases,
             long receivedNs) {
         this(
                 connection,
@@ -95,7 +98,7 @@ public final class Exchange {
     }
 
     private Exchange(
-            Connection connection,
+            RequestSource connection,
             Api api,
             short version,
             int correlationId,
@@ -190,7 +193,7 @@ public final class Exchange {
      * permissions may be revoked in the meantime.
      */
     public Access access() {
-        return forwardedAccess == null ? connection.access().current() : forwardedAccess;
+        return forwardedAccess == null ? connection.currentAccess() : forwardedAccess;
     }
 
     /** The identity to forward when this request causes a request to another node. */
@@ -254,12 +257,13 @@ public final class Exchange {
     }
 
     boolean isPooledWrite() {
-        return shared.isWrite && shared.leases.frame().isPooled();
+        return shared.isWrite && leases().frame().isPooled();
     }
 
     boolean blocksOthers() {
         return shared.isWrite
                 && connection.nanoTime() - receivedNs >= LONG_HOLD_NS
+                && shared.leases != null
                 && shared.leases.frame().keepsOthersWaiting();
     }
 
@@ -270,7 +274,7 @@ public final class Exchange {
     }
 
     /** The connection's event loop, for work that belongs to the connection. */
-    public EventExecutor executor() {
+    public TimedExecutor executor() {
         return connection.executor();
     }
 
@@ -321,7 +325,7 @@ public final class Exchange {
     }
 
     Intake.Leases leases() {
-        return shared.leases;
+        return Objects.requireNonNull(shared.leases);
     }
 
     /** Whether a node sends this request for itself. */
@@ -364,13 +368,13 @@ public final class Exchange {
 
     /** Records that the request was denied in whole or in part. Any thread. */
     public void recordDenial() {
-        connection.authenticator().onDenied(api);
+        connection.onDenied(api);
     }
 
     /** Mutes the connection for that time, unless the request was forwarded by a node. */
     public void pauseReading(long ms) {
         if (ms > 0 && forwardedAccess == null) {
-            connection.onLoop(() -> connection.pause().begin(ms));
+            connection.onLoop(() -> connection.pauseReading(ms));
         }
     }
 

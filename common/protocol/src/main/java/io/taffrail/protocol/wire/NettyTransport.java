@@ -16,7 +16,9 @@ import io.netty.util.concurrent.AbstractEventExecutor;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
+import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.kernel.runtime.WakeUps;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,5 +65,21 @@ public final class NettyTransport {
 
     public static Class<? extends SocketChannel> channel() {
         return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
+    }
+
+    /** Both methods throw a {@link RejectedExecutionException} once the loop has stopped. */
+    public static TimedExecutor timed(EventExecutor loop) {
+        return new TimedExecutor() {
+            @Override
+            public void execute(Runnable task) {
+                loop.execute(task);
+            }
+
+            @Override
+            public Loop.Timer schedule(long delayMs, Runnable task) {
+                var timer = loop.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+                return () -> timer.cancel(false);
+            }
+        };
     }
 }

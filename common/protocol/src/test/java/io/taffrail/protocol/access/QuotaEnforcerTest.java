@@ -143,7 +143,7 @@ class QuotaEnforcerTest {
             await().until(() -> delegated.get() != null);
             Exchange exchange = delegated.get();
             // The handler has returned once its event loop runs something else.
-            exchange.executor().submit(() -> {}).syncUninterruptibly();
+            CompletableFuture.runAsync(() -> {}, exchange.executor()).join();
             clock.advance(60_000);
 
             long startNs = exchange.quota().start();

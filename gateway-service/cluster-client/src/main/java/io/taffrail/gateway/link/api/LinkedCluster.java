@@ -20,6 +20,7 @@ import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.api.TransactionPartitions;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,17 +79,32 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
      * @param rules the access rules in effect on this gateway
      */
     public LinkedCluster(int nodeId, NodeSecurity security, Supplier<AccessRules> rules) {
+        this(
+                nodeId,
+                cluster ->
+                        new NodeClient(
+                                ClientConfig.named(GatewayIncarnation.unregisteredClientId(nodeId))
+                                        .withInFlightMax(IN_FLIGHT_MAX),
+                                cluster::clientId,
+                                security,
+                                address -> cluster.controllers.contains(address)),
+                rules,
+                Clock.system());
+    }
+
+    /**
+     * @param clients creates the client, which must send {@link #clientId} with each request
+     */
+    public LinkedCluster(
+            int nodeId,
+            Function<LinkedCluster, NodeClient> clients,
+            Supplier<AccessRules> rules,
+            Clock clock) {
         this.nodeId = nodeId;
         this.rules = rules;
-        this.client =
-                new NodeClient(
-                        ClientConfig.named(GatewayIncarnation.unregisteredClientId(nodeId))
-                                .withInFlightMax(IN_FLIGHT_MAX),
-                        this::clientId,
-                        security,
-                        address -> controllers.contains(address));
+        this.client = clients.apply(this);
         this.requests = new NodeRequests(client, this::started, this::image);
-        this.partitions = new WirePartitions(client, requests);
+        this.partitions = new WirePartitions(client, requests, clock);
         this.admin = new WireAdmin(requests, requests, nodeId, producerIds);
         this.operations = new WireOperations(requests);
         this.groups = new WireGroups(requests);
@@ -106,7 +123,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
      * Identifies the gateway's incarnation once it is registered, so that its group members are
      * removed when it ends.
      */
-    private String clientId() {
+    public String clientId() {
         long nodeEpoch = nodeEpoch();
         return nodeEpoch < 0
                 ? GatewayIncarnation.unregisteredClientId(nodeId)

@@ -7,6 +7,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.LongPolls.Poll;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.CommittedBatches;
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -37,7 +36,7 @@ final class WireFetches {
     private final Leaders leaders;
     private final int largeLane;
     private final Clock clock;
-    private final ScheduledExecutorService thread;
+    private final TimedExecutor thread;
     private final Map<Broker, LongPolls> polls = new HashMap<>();
 
     /**
@@ -190,7 +189,7 @@ final class WireFetches {
 
         @Override
         public void linger(Runnable task) {
-            var _ = thread.schedule(task, 1, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(1, task);
         }
 
         private <T> CompletableFuture<T> onThread(CompletableFuture<T> future) {

@@ -60,14 +60,14 @@ public final class WirePartitions
     private final WireConditions conditions;
     private final WireFetches fetches;
 
-    WirePartitions(NodeClient client, NodeRequests requests) {
+    WirePartitions(NodeClient client, NodeRequests requests, Clock clock) {
         this.client = client;
         this.requests = requests;
         this.leaders = new Leaders(requests::image);
         this.manyOffsets = new WireOffsets(client, leaders);
         this.deletions = new WireDeletions(requests, leaders);
         this.conditions = new WireConditions(client, leaders);
-        this.fetches = new WireFetches(client, leaders, FIRST_FETCH_LANE, Clock.system());
+        this.fetches = new WireFetches(client, leaders, FIRST_FETCH_LANE, clock);
     }
 
     @Override
