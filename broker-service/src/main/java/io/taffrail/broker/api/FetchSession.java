@@ -85,7 +85,9 @@ final class FetchSession {
         /** Records that the data has been sent to the client. */
         void markSent(PartitionData data) {
             // An error is repeated until the client has handled it.
-            boolean isError = data.errorCode() != Errors.NONE.code();
+            // A follower that must truncate ignores the high watermark too.
+            boolean isError =
+                    data.errorCode() != Errors.NONE.code() || data.divergingEpoch().epoch() >= 0;
             sentHighWatermark = isError ? -1 : data.highWatermark();
             sentLogStartOffset = data.logStartOffset();
             if (data.records().sizeInBytes() > 0 && toCheck.remove(key) != null) {
@@ -147,6 +149,10 @@ final class FetchSession {
         changed.forEach((key, requested) -> {
             heapBytes += positions.containsKey(key) ? 0 : heapBytes(key);
             Position position = positions.computeIfAbsent(key, k -> new Position(k, requested));
+            if (position.requested.currentLeaderEpoch() != requested.currentLeaderEpoch()) {
+                // The client may have dropped the responses of the earlier epoch.
+                position.sentHighWatermark = -1;
+            }
             position.requested = requested;
             position.isReported = false;
             toCheck.put(key, position);
