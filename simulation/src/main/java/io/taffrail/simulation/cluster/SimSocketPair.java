@@ -94,8 +94,7 @@ final class SimSocketPair implements MemoryConnection.Client {
             return;
         }
         ByteBufferAccessor bytes = MessageUtil.toByteBufferAccessor(response, exchange.version());
-        ApiMessage copy = exchange.api().newResponse().get();
-        copy.read(bytes, exchange.version());
+        ApiMessage copy = exchange.api().responses().read(bytes, exchange.version());
         transmit(
                 server,
                 client,

@@ -91,8 +91,7 @@ final class SimGateway implements ClusterMetadata {
                         _ -> {});
         transactions = new TransactionPool(ports, id);
         var keyPartitions =
-                new IdempotencyPartitions(
-                        ports, client, id, cluster::nodeEpoch, IndexSpace.onHeap(1 << 20));
+                new IdempotencyPartitions(ports, client, id, () -> -1, IndexSpace.onHeap(1 << 20));
         cluster.listen(keyPartitions::follow);
         node.incarnation()
                 .sockets()

@@ -288,8 +288,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
                                 + ", expected "
                                 + pending.correlationId);
             }
-            response = pending.api.newResponse().get();
-            response.read(accessor, pending.version);
+            response = pending.api.responses().read(accessor, pending.version);
         } catch (RuntimeException failure) {
             var unreadable = unavailable("sent a malformed response", failure);
             pending.result.completeExceptionally(unreadable);

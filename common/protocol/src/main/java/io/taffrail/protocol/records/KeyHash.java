@@ -1,5 +1,7 @@
 package io.taffrail.protocol.records;
 
+import io.taffrail.kernel.metadata.FieldReader;
+import io.taffrail.kernel.metadata.FieldWriter;
 import java.nio.ByteBuffer;
 import net.jpountz.xxhash.XXHash64;
 import net.jpountz.xxhash.XXHashFactory;
@@ -30,5 +32,14 @@ public record KeyHash(long high, long low) {
         return new KeyHash(
                 HASH.hash(bytes, from, length, HIGH_SEED),
                 HASH.hash(bytes, from, length, LOW_SEED));
+    }
+
+    void write(FieldWriter out) {
+        out.fixed64(high);
+        out.fixed64(low);
+    }
+
+    static KeyHash read(FieldReader in) {
+        return new KeyHash(in.fixed64(), in.fixed64());
     }
 }

@@ -19,9 +19,7 @@ public interface ApiHandler {
      * @throws RuntimeException if the bytes are not a valid request of that version
      */
     default ApiMessage read(Api api, Readable in, short version) {
-        ApiMessage request = api.newRequest().get();
-        request.read(in, version);
-        return request;
+        return api.requests().read(in, version);
     }
 
     /** Called once per request. The exchange must be completed exactly once. */

@@ -1,8 +1,8 @@
 package io.taffrail.protocol.wire;
 
 import java.util.function.IntUnaryOperator;
-import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Readable;
 
 /**
  * One API of the protocol: the factories of its messages and the header version for each of its
@@ -15,10 +15,20 @@ import org.apache.kafka.common.protocol.ApiMessage;
 public record Api(
         short key,
         String name,
-        Supplier<ApiMessage> newRequest,
-        Supplier<ApiMessage> newResponse,
+        Parser requests,
+        Parser responses,
         IntUnaryOperator requestHeader,
         IntUnaryOperator responseHeader) {
+
+    /** Reads the body of a request or a response. */
+    @FunctionalInterface
+    public interface Parser {
+
+        /**
+         * @throws RuntimeException if the bytes are not a valid message of that version
+         */
+        ApiMessage read(Readable in, short version);
+    }
 
     public short requestHeaderVersion(short version) {
         return (short) requestHeader.applyAsInt(version);

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -66,6 +67,7 @@ public final class ApiCatalog {
     /** Loads or stores the state of a share group in one partition. */
     public static final short QUEUE_STATE = 20_021;
 
+    private static final Map<Class<?>, Short> KEYS = new HashMap<>();
     private static final Map<Short, Api> BY_KEY = catalogue();
 
     private ApiCatalog() {}
@@ -95,78 +97,79 @@ public final class ApiCatalog {
                     new Api(
                             type.apiKey(),
                             type.name,
-                            type::newRequest,
-                            type::newResponse,
+                            parser(type::newRequest),
+                            parser(type::newResponse),
                             version -> type.requestHeaderVersion((short) version),
                             version -> type.responseHeaderVersion((short) version)));
         }
-        add(
-                apis,
+        apis.put(
                 FOLLOW_METADATA,
-                "FollowMetadata",
-                FollowMetadataRequest::new,
-                FollowMetadataResponse::new);
+                extension(
+                        FOLLOW_METADATA,
+                        "FollowMetadata",
+                        parser(FollowMetadataRequest::new),
+                        parser(FollowMetadataResponse::new)));
         add(
                 apis,
                 BROKER_COUNTERS,
                 "BrokerCounters",
-                BrokerCountersRequest::new,
-                BrokerCountersResponse::new);
-        add(apis, BROKER_STATS, "BrokerStats", BrokerStatsRequest::new, BrokerStatsResponse::new);
-        add(apis, HISTORY, "History", HistoryRequest::new, HistoryResponse::new);
+                BrokerCountersRequest.class,
+                BrokerCountersResponse.class);
+        add(apis, BROKER_STATS, "BrokerStats", BrokerStatsRequest.class, BrokerStatsResponse.class);
+        add(apis, HISTORY, "History", HistoryRequest.class, HistoryResponse.class);
         add(
                 apis,
                 PARTITION_STATUS,
                 "PartitionStanding",
-                PartitionStatusRequest::new,
-                PartitionStatusResponse::new);
+                PartitionStatusRequest.class,
+                PartitionStatusResponse.class);
         add(
                 apis,
                 REJECTED_WRITES,
                 "RefusedWrites",
-                RejectedWritesRequest::new,
-                RejectedWritesResponse::new);
+                RejectedWritesRequest.class,
+                RejectedWritesResponse.class);
         add(
                 apis,
                 GROUP_REBALANCES,
                 "GroupRebalances",
-                GroupRebalancesRequest::new,
-                GroupRebalancesResponse::new);
+                GroupRebalancesRequest.class,
+                GroupRebalancesResponse.class);
         add(
                 apis,
                 CHANGE_API_KEY,
                 "ChangeApiKey",
-                ChangeApiKeyRequest::new,
-                ChangeApiKeyResponse::new);
-        add(apis, APPEND_IF, "AppendIf", AppendIfRequest::new, AppendIfResponse::new);
+                ChangeApiKeyRequest.class,
+                ChangeApiKeyResponse.class);
+        add(apis, APPEND_IF, "AppendIf", AppendIfRequest.class, AppendIfResponse.class);
         add(
                 apis,
                 BROKER_COMPACTION,
                 "BrokerCompaction",
-                BrokerCompactionRequest::new,
-                BrokerCompactionResponse::new);
-        add(apis, END_OFFSETS, "EndOffsets", EndOffsetsRequest::new, EndOffsetsResponse::new);
-        add(apis, KEYED_WRITE, "KeyedWrite", KeyedWriteRequest::new, KeyedWriteResponse::new);
+                BrokerCompactionRequest.class,
+                BrokerCompactionResponse.class);
+        add(apis, END_OFFSETS, "EndOffsets", EndOffsetsRequest.class, EndOffsetsResponse.class);
+        add(apis, KEYED_WRITE, "KeyedWrite", KeyedWriteRequest.class, KeyedWriteResponse.class);
         add(
                 apis,
                 REPORT_REPLICAS,
                 "ReportReplicas",
-                ReportReplicasRequest::new,
-                ReportReplicasResponse::new);
-        add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest::new, StrayLogsResponse::new);
+                ReportReplicasRequest.class,
+                ReportReplicasResponse.class);
+        add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest.class, StrayLogsResponse.class);
         add(
                 apis,
                 CHANGE_ACCESS,
                 "ChangeAccess",
-                ChangeAccessRequest::new,
-                ChangeApiKeyResponse::new);
+                ChangeAccessRequest.class,
+                ChangeApiKeyResponse.class);
         add(
                 apis,
                 QUEUE_COMMAND,
                 "QueueCommand",
-                QueueCommandRequest::new,
-                QueueCommandResponse::new);
-        add(apis, QUEUE_STATE, "QueueState", QueueStateRequest::new, QueueStateResponse::new);
+                QueueCommandRequest.class,
+                QueueCommandResponse.class);
+        add(apis, QUEUE_STATE, "QueueState", QueueStateRequest.class, QueueStateResponse.class);
         return Map.copyOf(apis);
     }
 
@@ -174,8 +177,33 @@ public final class ApiCatalog {
             Map<Short, Api> apis,
             short key,
             String name,
-            Supplier<ApiMessage> request,
-            Supplier<ApiMessage> response) {
-        apis.put(key, new Api(key, name, request, response, version -> 2, version -> 1));
+            Class<? extends FieldMessage> request,
+            Class<? extends FieldMessage> response) {
+        KEYS.put(request, key);
+        KEYS.putIfAbsent(response, key);
+        apis.put(
+                key,
+                extension(
+                        key,
+                        name,
+                        (in, _) -> FieldMessage.read(in, request),
+                        (in, _) -> FieldMessage.read(in, response)));
+    }
+
+    private static Api extension(
+            short key, String name, Api.Parser requests, Api.Parser responses) {
+        return new Api(key, name, requests, responses, _ -> 2, _ -> 1);
+    }
+
+    private static Api.Parser parser(Supplier<ApiMessage> empty) {
+        return (in, version) -> {
+            ApiMessage message = empty.get();
+            message.read(in, version);
+            return message;
+        };
+    }
+
+    static short keyOf(Class<?> message) {
+        return Objects.requireNonNull(KEYS.get(message));
     }
 }

@@ -2,7 +2,6 @@ package io.taffrail.protocol.wire;
 
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
-import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,26 +9,14 @@ import org.jspecify.annotations.Nullable;
  * changed, 2 read again), and its offset and timestamp, or -1. After an error the last three are
  * meaningless.
  */
-public final class AppendIfResponse extends FieldMessage {
+public record AppendIfResponse(short errorCode, @Nullable String message, AppendOutcome outcome)
+        implements FieldMessage {
 
     private static final int APPENDED = 0;
+
     private static final int CHANGED = 1;
+
     private static final int READ_AGAIN = 2;
-
-    private short errorCode;
-    private @Nullable String message;
-    private AppendOutcome outcome = new AppendOutcome.ReadAgain();
-
-    public AppendIfResponse() {
-        super(ApiCatalog.APPEND_IF);
-    }
-
-    private AppendIfResponse(short errorCode, @Nullable String message, AppendOutcome outcome) {
-        this();
-        this.errorCode = errorCode;
-        this.message = message;
-        this.outcome = outcome;
-    }
 
     public static AppendIfResponse of(AppendOutcome outcome) {
         return new AppendIfResponse((short) 0, null, outcome);
@@ -39,19 +26,6 @@ public final class AppendIfResponse extends FieldMessage {
         return new AppendIfResponse(code, message, new AppendOutcome.ReadAgain());
     }
 
-    public short errorCode() {
-        return errorCode;
-    }
-
-    public @Nullable String message() {
-        return message;
-    }
-
-    public AppendOutcome outcome() {
-        return outcome;
-    }
-
-    @Override
     void write(FieldWriter out) {
         out.number(errorCode);
         out.nullableText(message);
@@ -69,23 +43,18 @@ public final class AppendIfResponse extends FieldMessage {
         out.number(timeMs);
     }
 
-    @Override
-    void read(FieldReader in) {
-        errorCode = (short) in.integer();
-        message = in.nullableText();
+    static AppendIfResponse read(FieldReader in) {
+        short errorCode = (short) in.integer();
+        String message = in.nullableText();
         int outcomeCode = in.integer();
         long offset = in.number();
         long timeMs = in.number();
-        outcome =
+        AppendOutcome outcome =
                 switch (outcomeCode) {
                     case APPENDED -> new AppendOutcome.Appended(offset, timeMs);
                     case CHANGED -> new AppendOutcome.Changed(offset);
                     default -> new AppendOutcome.ReadAgain();
                 };
-    }
-
-    @Override
-    public Message duplicate() {
         return new AppendIfResponse(errorCode, message, outcome);
     }
 }

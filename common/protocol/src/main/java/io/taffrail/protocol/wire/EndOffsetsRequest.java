@@ -3,31 +3,14 @@ package io.taffrail.protocol.wire;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import java.util.List;
-import org.apache.kafka.common.protocol.Message;
 
 /**
  * Notifies a gateway of the outcomes of transactions that committed offsets in its coordinator
  * partitions. Version 0: a list of {@link EndedOffsets}, their fields in order. The start times
  * follow the list, if any is known.
  */
-public final class EndOffsetsRequest extends FieldMessage {
+public record EndOffsetsRequest(List<EndedOffsets> ended) implements FieldMessage {
 
-    private List<EndedOffsets> ended = List.of();
-
-    public EndOffsetsRequest() {
-        super(ApiCatalog.END_OFFSETS);
-    }
-
-    public EndOffsetsRequest(List<EndedOffsets> ended) {
-        this();
-        this.ended = ended;
-    }
-
-    public List<EndedOffsets> ended() {
-        return ended;
-    }
-
-    @Override
     void write(FieldWriter out) {
         out.list(
                 ended,
@@ -43,9 +26,8 @@ public final class EndOffsetsRequest extends FieldMessage {
         }
     }
 
-    @Override
-    void read(FieldReader in) {
-        ended =
+    static EndOffsetsRequest read(FieldReader in) {
+        List<EndedOffsets> ended =
                 in.list(() ->
                         new EndedOffsets(
                                 in.integer(),
@@ -57,10 +39,6 @@ public final class EndOffsetsRequest extends FieldMessage {
         if (in.hasMore()) {
             ended = ended.stream().map(each -> each.startedAt(in.number())).toList();
         }
-    }
-
-    @Override
-    public Message duplicate() {
         return new EndOffsetsRequest(ended);
     }
 }

@@ -126,8 +126,6 @@ public final class Envelope {
         }
         var in = new ByteBufferAccessor(envelope.responseData());
         new ResponseHeaderData(in, api.responseHeaderVersion(version));
-        ApiMessage response = api.newResponse().get();
-        response.read(in, version);
-        return response;
+        return api.responses().read(in, version);
     }
 }

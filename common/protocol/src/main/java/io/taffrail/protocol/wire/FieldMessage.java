@@ -6,73 +6,24 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A Taffrail message with a single version. Its fields, as {@link FieldWriter} writes them, extend
- * to the end of the frame. An outgoing message does not change, so it is encoded only once.
+ * A Taffrail message with a single version: an immutable record, whose {@link RecordFields} extend
+ * to the end of the frame. The order of its components is therefore its format.
  */
-abstract class FieldMessage implements ApiMessage {
+interface FieldMessage extends ApiMessage {
 
-    private final short apiKey;
-    private byte @Nullable [] written;
-
-    FieldMessage(short apiKey) {
-        this.apiKey = apiKey;
-    }
-
-    abstract void write(FieldWriter out);
-
-    abstract void read(FieldReader in);
-
-    private byte[] bytes() {
-        byte[] known = written;
-        if (known == null) {
-            var out = new FieldWriter();
-            write(out);
-            known = out.toBytes();
-            written = known;
-        }
-        return known;
-    }
-
-    @Override
-    public final short apiKey() {
-        return apiKey;
-    }
-
-    @Override
-    public final short lowestSupportedVersion() {
-        return 0;
-    }
-
-    @Override
-    public final short highestSupportedVersion() {
-        return 0;
-    }
-
-    @Override
-    public final void addSize(
-            MessageSizeAccumulator size, ObjectSerializationCache cache, short version) {
-        size.addBytes(bytes().length);
-    }
-
-    @Override
-    public final void write(Writable out, ObjectSerializationCache cache, short version) {
-        out.writeByteArray(bytes());
-    }
-
-    @Override
-    public final void read(Readable in, short version) {
-        written = null;
+    static <T extends FieldMessage> T read(Readable in, Class<T> type) {
         var fields = new FieldReader(ByteBuffer.wrap(rest(in)));
-        read(fields);
+        T message = RecordFields.read(fields, type);
         fields.end();
+        return message;
     }
 
     /** Reads all remaining bytes, which {@link BoundedAccessor} reports only in parts. */
@@ -88,7 +39,48 @@ abstract class FieldMessage implements ApiMessage {
     }
 
     @Override
-    public final List<RawTaggedField> unknownTaggedFields() {
+    default void addSize(
+            MessageSizeAccumulator size, ObjectSerializationCache cache, short version) {
+        var out = new FieldWriter();
+        RecordFields.write(out, this);
+        byte[] bytes = out.toBytes();
+        cache.cacheSerializedValue(this, bytes);
+        size.addBytes(bytes.length);
+    }
+
+    @Override
+    default void write(Writable out, ObjectSerializationCache cache, short version) {
+        out.writeByteArray(cache.getSerializedValue(this));
+    }
+
+    @Override
+    default void read(Readable in, short version) {
+        throw new UnsupportedOperationException(
+                "a record cannot be changed: read it through its Api");
+    }
+
+    @Override
+    default short apiKey() {
+        return ApiCatalog.keyOf(getClass());
+    }
+
+    @Override
+    default short lowestSupportedVersion() {
+        return 0;
+    }
+
+    @Override
+    default short highestSupportedVersion() {
+        return 0;
+    }
+
+    @Override
+    default List<RawTaggedField> unknownTaggedFields() {
         return List.of();
+    }
+
+    @Override
+    default Message duplicate() {
+        return this;
     }
 }

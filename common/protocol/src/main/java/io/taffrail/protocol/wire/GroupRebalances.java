@@ -1,5 +1,8 @@
 package io.taffrail.protocol.wire;
 
+import io.taffrail.kernel.metadata.FieldReader;
+import io.taffrail.kernel.metadata.FieldWriter;
+
 /**
  * A group's rebalances in the last 20 minutes, as seen by its coordinator.
  *
@@ -42,9 +45,15 @@ public record GroupRebalances(
         }
 
         /** An unknown code maps to OTHER. */
-        static Cause of(int number) {
+        static Cause read(FieldReader in) {
+            int number = in.integer();
             Cause[] all = values();
             return number >= 0 && number < all.length ? all[number] : OTHER;
+        }
+
+        @SuppressWarnings("EnumOrdinal")
+        void write(FieldWriter out) {
+            out.number(ordinal());
         }
     }
 }

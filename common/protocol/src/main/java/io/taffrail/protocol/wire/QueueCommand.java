@@ -3,6 +3,8 @@ package io.taffrail.protocol.wire;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.FieldReader;
+import io.taffrail.kernel.metadata.FieldWriter;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,16 @@ public record QueueCommand(
      * @param token identifies the lock, for the actions from ACCEPT on
      */
     public record Item(int partition, long offset, long token) {
+
+        void write(FieldWriter out) {
+            out.number(partition);
+            out.number(offset);
+            out.fixed64(token);
+        }
+
+        static Item read(FieldReader in) {
+            return new Item(in.integer(), in.number(), in.fixed64());
+        }
 
         public static Item of(int partition) {
             return new Item(partition, -1, 0);

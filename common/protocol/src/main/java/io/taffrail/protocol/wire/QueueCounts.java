@@ -1,8 +1,5 @@
 package io.taffrail.protocol.wire;
 
-import io.taffrail.kernel.metadata.FieldReader;
-import io.taffrail.kernel.metadata.FieldWriter;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,40 +33,5 @@ public record QueueCounts(
     /** All unfinished records. */
     public long lag() {
         return ready + inFlight + delayed + blocked + deadLettering;
-    }
-
-    void write(FieldWriter out) {
-        LongStream.of(
-                        leaderEpoch,
-                        startOffset,
-                        ready,
-                        inFlight,
-                        delayed,
-                        blocked,
-                        deadLettering,
-                        oldestTimestampMs,
-                        accepted,
-                        deadLettered,
-                        discarded,
-                        lostOffsets)
-                .forEach(out::number);
-        out.nullableText(problem);
-    }
-
-    static QueueCounts read(FieldReader in) {
-        return new QueueCounts(
-                in.integer(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.nullableText());
     }
 }

@@ -47,12 +47,15 @@ public record QueueResult(
         out.bool(isUnchanged);
         out.bool(counts != null);
         if (counts != null) {
-            counts.write(out);
+            RecordFields.write(out, counts);
         }
     }
 
     static QueueResult read(FieldReader in) {
-        return new QueueResult(readError(in), in.bool(), in.bool() ? QueueCounts.read(in) : null);
+        return new QueueResult(
+                readError(in),
+                in.bool(),
+                in.bool() ? RecordFields.read(in, QueueCounts.class) : null);
     }
 
     static void writeError(FieldWriter out, @Nullable Rejection error) {

@@ -1,13 +1,12 @@
 package io.taffrail.protocol.wire;
 
-import io.taffrail.kernel.metadata.FieldReader;
-import io.taffrail.kernel.metadata.FieldWriter;
 import java.util.List;
-import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /** The response to a {@link StrayLogsRequest}. Version 0: error code, message, count, list. */
-public final class StrayLogsResponse extends FieldMessage {
+public record StrayLogsResponse(
+        short errorCode, @Nullable String errorMessage, int count, List<Stray> strays)
+        implements FieldMessage {
 
     /**
      * A directory that is not the log of a replica.
@@ -23,80 +22,11 @@ public final class StrayLogsResponse extends FieldMessage {
         }
     }
 
-    private short errorCode;
-    private @Nullable String errorMessage;
-    private int count;
-    private List<Stray> strays;
-
-    public StrayLogsResponse() {
-        this(0, List.of());
-    }
-
     public StrayLogsResponse(int count, List<Stray> strays) {
-        super(ApiCatalog.STRAY_LOGS);
-        this.count = count;
-        this.strays = strays;
+        this((short) 0, null, count, strays);
     }
 
     public static StrayLogsResponse error(short errorCode, @Nullable String errorMessage) {
-        var response = new StrayLogsResponse();
-        response.errorCode = errorCode;
-        response.errorMessage = errorMessage;
-        return response;
-    }
-
-    public short errorCode() {
-        return errorCode;
-    }
-
-    public @Nullable String errorMessage() {
-        return errorMessage;
-    }
-
-    public int count() {
-        return count;
-    }
-
-    /** Empty unless the action was LIST. */
-    public List<Stray> strays() {
-        return strays;
-    }
-
-    @Override
-    void write(FieldWriter out) {
-        out.number(errorCode);
-        out.nullableText(errorMessage);
-        out.number(count);
-        out.list(
-                strays,
-                stray -> {
-                    out.text(stray.path());
-                    out.nullableText(stray.topic());
-                    out.number(stray.partition());
-                    out.number(stray.baseOffset());
-                    out.number(stray.sizeBytes());
-                });
-    }
-
-    @Override
-    void read(FieldReader in) {
-        errorCode = (short) in.integer();
-        errorMessage = in.nullableText();
-        count = in.integer();
-        strays =
-                in.list(() ->
-                        new Stray(
-                                in.text(),
-                                in.nullableText(),
-                                in.integer(),
-                                in.number(),
-                                in.number()));
-    }
-
-    @Override
-    public Message duplicate() {
-        return errorCode == 0
-                ? new StrayLogsResponse(count, strays)
-                : error(errorCode, errorMessage);
+        return new StrayLogsResponse(errorCode, errorMessage, 0, List.of());
     }
 }

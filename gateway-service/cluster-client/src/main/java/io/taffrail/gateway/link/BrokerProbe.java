@@ -61,7 +61,8 @@ public interface BrokerProbe {
     /** Counts, lists, adopts or removes stray logs. A broker of an older release reports none. */
     default CompletableFuture<CallResult<StrayLogsResponse>> strays(
             int brokerId, StrayLogsRequest request) {
-        return CompletableFuture.completedFuture(CallResult.of(new StrayLogsResponse()));
+        return CompletableFuture.completedFuture(
+                CallResult.of(new StrayLogsResponse(0, List.of())));
     }
 
     /** The progress of the partition's replicas, as reported by its current leader. */

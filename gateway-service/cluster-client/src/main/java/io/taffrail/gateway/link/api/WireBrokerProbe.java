@@ -149,7 +149,7 @@ final class WireBrokerProbe implements BrokerProbe {
                 .handle((response, failure) -> {
                     if (response == null) {
                         return isUnknownApi(failure) && !request.isChange()
-                                ? CallResult.of(new StrayLogsResponse())
+                                ? CallResult.of(new StrayLogsResponse(0, List.of()))
                                 : CallErrors.unreachable(failure, "broker " + brokerId);
                     }
                     return CallErrors.isError(response.errorCode())
