@@ -274,8 +274,7 @@ final class FetchOperation {
 
     /** Reports, once per position, that the follower has all records before it. */
     private void count(Position position, Partition partition, PartitionView view) {
-        if (!position.isReported) {
-            position.isReported = true;
+        if (position.markReported()) {
             reader.replicaRead(position.requested).reportProgress(partition, view);
         }
     }

@@ -39,7 +39,7 @@ final class FetchSession {
 
         // Whether the follower's position has been reported to the partition; an error can delay
         // this.
-        boolean isReported;
+        private boolean isReported;
 
         private volatile @Nullable Partition watched;
         private long sentHighWatermark = -1;
@@ -65,6 +65,13 @@ final class FetchSession {
             } else {
                 records.register(partition.pendingFetches());
             }
+        }
+
+        /** Returns false if the position has already been reported. */
+        boolean markReported() {
+            boolean isNew = !isReported;
+            isReported = true;
+            return isNew;
         }
 
         private boolean hasReaders() {

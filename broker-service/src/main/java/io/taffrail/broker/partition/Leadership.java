@@ -16,7 +16,6 @@ import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's side of a partition: accepts appends, acknowledges replicated records, proposes ISR
@@ -27,43 +26,22 @@ final class Leadership implements LeaderAppends.Lead {
 
     private final PartitionPorts ports;
     private final LogFlush flush;
-    private final Owner owner;
+    private final Partition partition;
     private final LeaderDoubt doubt;
     private final LeaderAppends appends;
     private final PendingDeletions deletions;
     private final IsrNegotiation isr;
     private final boolean isQueueState;
 
-    /** The partition, which holds the role and the log. */
-    interface Owner {
-
-        ReplicaRole role();
-
-        @Nullable PartitionLog log();
-
-        /** Opens the log if this broker is the leader and the log is not open yet. */
-        LeaderAccess access();
-
-        /** See {@link PartitionMaintenance.Opener#defers}. */
-        boolean defers(Runnable retry);
-
-        /** Publishes the current view to readers. */
-        void publish();
-    }
-
-    Leadership(
-            PartitionId id,
-            PartitionPorts ports,
-            Loop loop,
-            TopicTraffic traffic,
-            LogFlush flush,
-            Owner owner) {
-        this.ports = ports;
+    Leadership(Partition partition, LogFlush flush) {
+        PartitionId id = partition.id();
+        Loop loop = partition.loop();
+        this.partition = partition;
+        this.ports = partition.ports();
         this.flush = flush;
-        this.owner = owner;
         this.isQueueState = id.topic().equals(QueueStateTopic.NAME);
         this.doubt = new LeaderDoubt(id, ports, loop);
-        this.appends = new LeaderAppends(id, ports, traffic, loop, this);
+        this.appends = new LeaderAppends(id, ports, partition.traffic(), loop, this);
         this.deletions = new PendingDeletions(id, loop);
         this.isr = new IsrNegotiation(id, ports, loop, this::onAdvanced);
     }
@@ -107,40 +85,42 @@ final class Leadership implements LeaderAppends.Lead {
 
     @Override
     public LeaderAccess access() {
-        LeaderAccess access = owner.access();
+        LeaderAccess access = partition.leaderAccess();
         Rejection rejection = access instanceof Impaired ? null : doubt.rejection();
         return rejection == null ? access : new Impaired(rejection);
     }
 
     @Override
     public int slowFollower(boolean hasBacklog) {
-        return owner.role() instanceof Leader leader && leader.state().hasFollowers()
+        return partition.role() instanceof Leader leader && leader.state().hasFollowers()
                 ? leader.state().slowFollower(hasBacklog, ports.stopwatchMs())
                 : -1;
     }
 
     @Override
     public void setOutrunning(boolean isOutrunning) {
-        if (owner.role() instanceof Leader leader) {
+        if (partition.role() instanceof Leader leader) {
             leader.state().setOutrunning(isOutrunning);
         }
     }
 
     @Override
     public void acknowledge() {
-        if (owner.role() instanceof Leader leader && owner.log() instanceof PartitionLog log) {
+        if (partition.role() instanceof Leader leader
+                && partition.log() instanceof PartitionLog log) {
             onDurable(leader.state(), log);
         }
     }
 
     @Override
     public boolean defers(Runnable retry) {
-        return owner.defers(retry);
+        return partition.assigned().leader() == ports.localId()
+                && partition.defersForRecovery(retry);
     }
 
     @Override
     public boolean recompresses() {
-        PartitionLog log = owner.log();
+        PartitionLog log = partition.log();
         // The first append opens the log.
         return log == null || log.config().compression() != null;
     }
@@ -163,12 +143,12 @@ final class Leadership implements LeaderAppends.Lead {
      * readable.
      */
     private void onAdvanced(LeaderState state) {
-        PartitionLog log = owner.log();
-        boolean isCurrent = owner.role() instanceof Leader leader && leader.state() == state;
+        PartitionLog log = partition.log();
+        boolean isCurrent = partition.role() instanceof Leader leader && leader.state() == state;
         if (log == null || !isCurrent) {
             return;
         }
-        owner.publish();
+        partition.publish();
         Rejection rejection = doubt.rejection();
         if (rejection == null) {
             appends.acknowledge(state.highWatermark(), log.durableOffset());
@@ -218,18 +198,18 @@ final class Leadership implements LeaderAppends.Lead {
      * Checks whether this leader has probably been replaced, and if so fails the pending requests.
      */
     void checkDoubt() {
-        if (doubt.check(owner.role())) {
+        if (doubt.check(partition.role())) {
             Rejection rejection = doubt.rejection();
             if (rejection != null) {
                 failAll(rejection);
             }
-            owner.publish();
+            partition.publish();
         }
     }
 
     /** Checks whether a follower has fallen behind. */
     void checkIsr() {
-        if (owner.role() instanceof Leader leader) {
+        if (partition.role() instanceof Leader leader) {
             isr.check(leader.state());
         }
     }
@@ -241,17 +221,17 @@ final class Leadership implements LeaderAppends.Lead {
 
     /** The lag of each follower by broker ID. Thread-safe; runs on the loop. */
     CompletableFuture<Map<Integer, FollowerLag>> followerLags() {
-        return isr.lags(owner::role);
+        return isr.lags(partition::role);
     }
 
     /** Called when the partition's role has changed. */
     void onRole() {
-        PartitionLog log = owner.log();
-        if (log != null && owner.role() instanceof Leader leader) {
+        PartitionLog log = partition.log();
+        if (log != null && partition.role() instanceof Leader leader) {
             // An earlier leader may have acknowledged it.
             leader.state().requireLogStartOffset(log.view().logStartOffset(), ports.stopwatchMs());
         }
-        doubt.check(owner.role());
+        doubt.check(partition.role());
     }
 
     /** Fails the pending requests of the ending epoch with the given reason. */

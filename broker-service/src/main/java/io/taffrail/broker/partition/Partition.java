@@ -17,7 +17,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A partition on this broker: its log, its role and its pending requests. All state is confined to
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Partition {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Partition.class);
+
     private final PartitionId id;
     private final PartitionPorts ports;
     private final Loop loop;
@@ -35,12 +40,12 @@ public final class Partition {
     private final TopicTraffic traffic;
     private final Leadership leading;
     private final FollowerAppends following;
-    private final FollowerReplication replicating;
+
     private final LogFlush flush;
     private final ReplicaRepair repair;
-    private final PartitionMaintenance maintenance;
+
     private final PartitionCompaction compacting;
-    private final LogQueries queries;
+    private final CoalescedWork<PartitionView> viewing = new CoalescedWork<>();
     private final ReplicaCheck check;
 
     // Owned by the loop.
@@ -66,36 +71,12 @@ public final class Partition {
         this.config = config;
         this.minInSyncReplicas = minInSyncReplicas;
         this.traffic = ports.traffic().of(id.topic());
-        var opener = new Opener();
-        this.queries = new LogQueries(loop, opener, this::publish);
         this.flush = new LogFlush(ports.store(), loop, this::onSynced);
-        this.maintenance =
-                new PartitionMaintenance(
-                        id, ports, opening, () -> log, opener, flush, this::publish);
-        var parts =
-                new PartitionParts(
-                        id,
-                        ports,
-                        loop,
-                        published,
-                        () -> log,
-                        () -> assigned,
-                        maintenance::afterChange);
-        this.check = new ReplicaCheck(parts, () -> this.config, this::onDoubtResolved);
+        this.check = new ReplicaCheck(this);
         this.following = new FollowerAppends(id, ports.clock(), flush, traffic, check);
-        this.replicating =
-                new FollowerReplication(
-                        loop, opening, () -> log, opener, this::follows, following, this::publish);
-        this.leading =
-                new Leadership(
-                        id,
-                        ports,
-                        loop,
-                        traffic,
-                        flush,
-                        new LeaderOwner(parts, () -> role, opening, opener, this::publish));
-        this.repair = new ReplicaRepair(parts);
-        this.compacting = new PartitionCompaction(parts, repair::onUnreadable);
+        this.leading = new Leadership(this, flush);
+        this.repair = new ReplicaRepair(this);
+        this.compacting = new PartitionCompaction(this);
         compacting.configure(config);
     }
 
@@ -142,7 +123,28 @@ public final class Partition {
     /** Opens the log if necessary. Thread-safe; completes on the loop. */
     public CompletableFuture<PartitionView> open() {
         PartitionView current = published.view();
-        return current != null ? CompletableFuture.completedFuture(current) : queries.view();
+        return current != null ? CompletableFuture.completedFuture(current) : openAndPublish();
+    }
+
+    /** Concurrent callers share one query. */
+    private CompletableFuture<PartitionView> openAndPublish() {
+        return viewing.join(() -> query(this::publish));
+    }
+
+    private <T> CompletableFuture<T> query(Function<PartitionLog, T> query) {
+        var result = new CompletableFuture<T>();
+        loop.execute(() -> query(query, result));
+        return result;
+    }
+
+    private <T> void query(Function<PartitionLog, T> query, CompletableFuture<T> result) {
+        try {
+            if (!defersForRecovery(() -> query(query, result))) {
+                result.complete(query.apply(openLog()));
+            }
+        } catch (IOException e) {
+            result.completeExceptionally(e);
+        }
     }
 
     /** Appends in call order. Thread-safe; the result is delivered on the loop. */
@@ -208,19 +210,50 @@ public final class Partition {
         publish();
     }
 
-    private final class Opener implements PartitionMaintenance.Opener {
-        @Override
-        public PartitionLog open() throws IOException {
-            return openLog();
-        }
+    /** Whether the log is being recovered. If so, the action runs afterwards. */
+    boolean defersForRecovery(Runnable retry) {
+        return log == null
+                && !(role instanceof Offline)
+                && ports.store().doubt(id) == null
+                && ports.store().prepare(id, config, loop, retry);
+    }
 
-        @Override
-        public boolean defers(Runnable retry) {
-            return log == null
-                    && !(role instanceof Offline)
-                    && ports.store().doubt(id) == null
-                    && ports.store().prepare(id, config, loop, retry);
+    /** Opens the log if this broker is the leader. Call on the loop. */
+    LeaderAccess leaderAccess() {
+        if (role instanceof Offline offline) {
+            return new LeaderAccess.Impaired(offline.reason());
         }
+        try {
+            if (assigned.leader() == ports.localId()) {
+                openLog();
+            }
+        } catch (IOException e) {
+            return new LeaderAccess.Impaired(opening.rejection(e));
+        }
+        return log != null && role instanceof Leader leader
+                ? new LeaderAccess.Granted(leader.state(), log)
+                : new LeaderAccess.NotLeading(role.notLeading(id, assigned));
+    }
+
+    PartitionPorts ports() {
+        return ports;
+    }
+
+    ReplicaRole role() {
+        return role;
+    }
+
+    PartitionImage assigned() {
+        return assigned;
+    }
+
+    LogConfig config() {
+        return config;
+    }
+
+    /** Null while the log is not open. Call on the loop. */
+    @Nullable PartitionLog log() {
+        return log;
     }
 
     private PartitionLog openLog() throws IOException {
@@ -238,10 +271,10 @@ public final class Partition {
         return opened;
     }
 
-    private void onDoubtResolved() {
+    void onDoubtResolved() {
         updateFetchers();
         // Fetches wait for the log to open.
-        var unused = queries.view();
+        var _ = openAndPublish();
     }
 
     private void onSynced() {
@@ -257,8 +290,20 @@ public final class Partition {
         }
     }
 
-    private @Nullable PartitionView publish() {
-        return log == null ? null : publish(log);
+    /** Publishes the current view to readers, if the log is open. */
+    void publish() {
+        if (log != null) {
+            publish(log);
+        }
+    }
+
+    /** Syncs the log and publishes a new view after segments were added or removed. */
+    void onSegmentsChanged() {
+        PartitionLog opened = log;
+        if (opened != null) {
+            flush.syncNow(opened);
+            publish();
+        }
     }
 
     private PartitionView publish(PartitionLog opened) {
@@ -307,7 +352,21 @@ public final class Partition {
 
     /** Opens the log and returns the next fetch position once it is durable. Thread-safe. */
     public CompletableFuture<FollowResult> replicaPosition(int leaderEpoch) {
-        return replicating.position(leaderEpoch);
+        var done = new CompletableFuture<FollowResult>();
+        loop.execute(
+                () -> opening.attempt(() -> reportPosition(leaderEpoch, done), done::complete));
+        return done;
+    }
+
+    private void reportPosition(int leaderEpoch, CompletableFuture<FollowResult> done)
+            throws IOException {
+        Runnable retry =
+                () -> opening.attempt(() -> reportPosition(leaderEpoch, done), done::complete);
+        if (!follows(leaderEpoch)) {
+            done.complete(new FollowResult.NotFollowing());
+        } else if (!defersForRecovery(retry)) {
+            following.reportPosition(openLog(), done);
+        }
     }
 
     /**
@@ -315,7 +374,16 @@ public final class Partition {
      * disk.
      */
     public CompletableFuture<FollowResult> replicate(int leaderEpoch, LeaderResponse response) {
-        return replicating.apply(leaderEpoch, response);
+        var done = new CompletableFuture<FollowResult>();
+        loop.execute(() -> {
+            if (log == null || !follows(leaderEpoch)) {
+                done.complete(new FollowResult.NotFollowing());
+            } else {
+                following.apply(log, response, done);
+                publish();
+            }
+        });
+        return done;
     }
 
     private boolean follows(int leaderEpoch) {
@@ -362,21 +430,44 @@ public final class Partition {
 
     /** The log's active idempotent producers. Completes on the loop. */
     public CompletableFuture<List<ActiveProducer>> activeProducers() {
-        return queries.query(PartitionLog::activeProducers);
+        return query(PartitionLog::activeProducers);
     }
 
     /** Applies retention, even if the log has not been opened since startup. Call on the loop. */
     void maintain(long producerExpirationMs) {
-        if (!(role instanceof Offline)) {
-            maintenance.maintain(config, producerExpirationMs);
+        PartitionLog opened;
+        try {
+            if (role instanceof Offline
+                    || (log == null
+                            && !ports.store().exceedsRetention(id, config, ports.clock().nowMs()))
+                    || defersForRecovery(() -> maintain(producerExpirationMs))) {
+                return;
+            }
+            opened = openLog();
+        } catch (IOException e) {
+            opening.rejection(e);
+            return;
         }
+        try {
+            opened.maintain(
+                    publish(opened).highWatermark(), producerExpirationMs, ports.clock().nowMs());
+        } catch (IOException e) {
+            LOG.error("log maintenance of {} failed", id, e);
+        }
+        onSegmentsChanged();
     }
 
     /** Runs deferred syncs and file deletions. Call on the loop. */
     void tidy(long producerExpirationMs) {
-        if (!(role instanceof Offline)) {
-            maintenance.tidy(producerExpirationMs);
+        if (log == null || role instanceof Offline) {
+            return;
         }
+        try {
+            log.tidy(producerExpirationMs, ports.clock().nowMs());
+        } catch (IOException e) {
+            LOG.error("log maintenance of {} failed", id, e);
+        }
+        onSegmentsChanged();
     }
 
     boolean isOpen() {

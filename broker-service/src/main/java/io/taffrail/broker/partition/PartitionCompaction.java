@@ -12,8 +12,6 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,15 +24,11 @@ public final class PartitionCompaction {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCompaction.class);
 
+    private final Partition partition;
     private final PartitionId id;
     private final Clock clock;
     private final LogStore store;
     private final Loop loop;
-    private final PublishedView published;
-    private final Supplier<@Nullable PartitionLog> log;
-    private final Supplier<PartitionImage> assigned;
-    private final Consumer<IOException> onUnreadable;
-    private final Runnable onReplaced;
 
     private volatile boolean isEnabled;
     private volatile @Nullable String failure;
@@ -42,19 +36,12 @@ public final class PartitionCompaction {
     /** The dirty part of a log that is due for compaction. */
     public record Due(PartitionCompaction partition, DirtyPart dirty) {}
 
-    /**
-     * @param onUnreadable notified of damage, which may be repairable from another replica
-     */
-    PartitionCompaction(PartitionParts parts, Consumer<IOException> onUnreadable) {
-        this.id = parts.id();
-        this.clock = parts.ports().clock();
-        this.store = parts.ports().store();
-        this.loop = parts.loop();
-        this.published = parts.published();
-        this.log = parts.log();
-        this.assigned = parts.assigned();
-        this.onUnreadable = onUnreadable;
-        this.onReplaced = parts.onChanged();
+    PartitionCompaction(Partition partition) {
+        this.partition = partition;
+        this.id = partition.id();
+        this.clock = partition.ports().clock();
+        this.store = partition.ports().store();
+        this.loop = partition.loop();
     }
 
     public PartitionId id() {
@@ -73,14 +60,14 @@ public final class PartitionCompaction {
 
     /** The compaction status; null if the log is not open or the topic is not compacted. */
     @Nullable LogCompactionStatus status() {
-        PartitionView view = published.view();
+        PartitionView view = partition.view();
         return view == null || !isEnabled ? null : view.log().compaction(failure);
     }
 
     private <T> CompletableFuture<@Nullable T> onLoop(OnLog<T> work) {
         var done = new CompletableFuture<@Nullable T>();
         loop.execute(() -> {
-            PartitionLog opened = log.get();
+            PartitionLog opened = partition.log();
             try {
                 boolean isUsable = opened != null && opened.failure() == null;
                 done.complete(isUsable ? work.on(opened) : null);
@@ -109,7 +96,7 @@ public final class PartitionCompaction {
     }
 
     private @Nullable DirtyPart dirty(PartitionLog opened) throws IOException {
-        PartitionView view = published.view();
+        PartitionView view = partition.view();
         return view == null || !opened.config().isCompacted()
                 ? null
                 : opened.compactions().due(view.lastStableOffset(), clock.nowMs());
@@ -124,7 +111,7 @@ public final class PartitionCompaction {
                     : opened.compactions()
                             .begin(
                                     dirty,
-                                    areAllInSync(assigned.get()),
+                                    areAllInSync(partition.assigned()),
                                     store.reportsReplicas(),
                                     limits,
                                     clock.nowMs());
@@ -140,7 +127,7 @@ public final class PartitionCompaction {
     public CompletableFuture<@Nullable Boolean> replace(LogCompaction compaction) {
         return onLoop(opened -> {
             boolean isDone = opened.compactions().replace(compaction, clock.nowMs());
-            onReplaced.run();
+            partition.onSegmentsChanged();
             return isDone;
         });
     }
@@ -150,7 +137,7 @@ public final class PartitionCompaction {
         return onLoop(opened -> {
             opened.compactions().end(ended, clock.nowMs());
             failure = null;
-            onReplaced.run();
+            partition.onSegmentsChanged();
             return true;
         });
     }
@@ -163,7 +150,7 @@ public final class PartitionCompaction {
         }
         failure = why;
         if (cause instanceof DamagedLogException damage) {
-            onUnreadable.accept(damage);
+            partition.onUnreadable(damage);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.recovery.Doubt;
-import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
@@ -9,7 +8,6 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,13 +23,10 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     private static final long RETRY_MS = 250;
     private static final int NONE = -1;
 
+    private final Partition partition;
     private final PartitionId id;
     private final PartitionPorts ports;
     private final Loop loop;
-    private final Supplier<PartitionImage> assigned;
-    private final PartitionParts parts;
-    private final Supplier<LogConfig> config;
-    private final Runnable onResolved;
 
     /** The partition epoch from which the metadata reflects the doubt. */
     private int confirmedEpoch = NONE;
@@ -53,32 +48,23 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     private boolean hasResolved;
     private boolean isClosed;
 
-    /**
-     * @param onResolved called when the log can be opened again
-     */
-    ReplicaCheck(PartitionParts parts, Supplier<LogConfig> config, Runnable onResolved) {
-        this.parts = parts;
-        this.id = parts.id();
-        this.ports = parts.ports();
-        this.loop = parts.loop();
-        this.assigned = parts.assigned();
-        this.config = config;
-        this.onResolved = onResolved;
-    }
-
-    PartitionParts parts() {
-        return parts;
+    ReplicaCheck(Partition partition) {
+        this.partition = partition;
+        this.id = partition.id();
+        this.ports = partition.ports();
+        this.loop = partition.loop();
     }
 
     /** Reports the replica or resolves its doubt, as the partition's current state requires. */
     void review() {
-        if (assigned.get().hasLeader() && assigned.get().leaderEpoch() != disputedEpoch) {
+        if (partition.assigned().hasLeader()
+                && partition.assigned().leaderEpoch() != disputedEpoch) {
             disputedEpoch = NONE;
         }
         if (isClosed || isSending || isRecovering || !ports.store().reportsReplicas()) {
             return;
         }
-        PartitionImage now = assigned.get();
+        PartitionImage now = partition.assigned();
         Doubt doubt = ports.store().doubt(id);
         boolean isEligible = now.isEligible(ports.localId());
         boolean isConfirmed = confirmedEpoch != NONE && now.partitionEpoch() >= confirmedEpoch;
@@ -141,24 +127,24 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
 
     /** Whether the log is being recovered in the background, after which {@code retry} runs. */
     boolean defersInspection(Runnable retry) {
-        return !hasDiskFailed && ports.store().prepare(id, config.get(), loop, retry);
+        return !hasDiskFailed && ports.store().prepare(id, partition.config(), loop, retry);
     }
 
     /** Reads the log's end position. A closed log stays closed. */
     LogReport inspect() {
-        PartitionView open = parts.published().view();
+        PartitionView open = partition.view();
         LogReport log = LogReport.of(Condition.UNAVAILABLE);
         boolean isAhead =
                 disputedEpoch != NONE
                         && open != null
-                        && (assigned.get().hasLeader()
+                        && (partition.assigned().hasLeader()
                                 || !ports.store()
                                         .mayBeDiscarded(id, open.log().leaderEpochs().latest()));
         try {
             if (!hasDiskFailed) {
                 log =
                         open == null
-                                ? ports.store().inspect(id, config.get(), loop)
+                                ? ports.store().inspect(id, partition.config(), loop)
                                 : new LogReport(
                                         isAhead ? Condition.AHEAD_OF_LEADER : Condition.INTACT,
                                         open.log().leaderEpochs().latest(),
@@ -197,7 +183,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
                 confirmedEpoch = partitionEpoch;
             }
         }
-        if (assigned.get().partitionEpoch() != asOf.partitionEpoch()) {
+        if (partition.assigned().partitionEpoch() != asOf.partitionEpoch()) {
             review();
         }
     }
@@ -226,7 +212,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         confirmedEpoch = NONE;
         hasResolved = true;
         ports.store().resolveDoubt(id);
-        onResolved.run();
+        partition.onDoubtResolved();
     }
 
     void onDiskFailed() {
@@ -266,7 +252,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     @Override
     public boolean mayDrop(long fromOffset, long highWatermark, boolean mayBeCompacted)
             throws IOException {
-        PartitionImage now = assigned.get();
+        PartitionImage now = partition.assigned();
         String why =
                 "broker %d leads %s without its committed offsets %d to %d"
                         .formatted(now.leader(), id, fromOffset, highWatermark - 1);
@@ -294,7 +280,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     /** A replica must leave the ISR and ELR before it is truncated. */
     @Override
     public boolean mayDropDamaged() {
-        PartitionImage now = assigned.get();
+        PartitionImage now = partition.assigned();
         boolean mustLeave = now.isEligible(ports.localId()) && ports.store().reportsReplicas();
         if (mustLeave && !isSending) {
             send(now, LogReport.of(Condition.UNAVAILABLE));

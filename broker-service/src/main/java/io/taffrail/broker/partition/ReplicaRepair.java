@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +32,10 @@ final class ReplicaRepair {
     private static final long PAUSE_MS = 1_000;
     private static final int LOGGED_MAX = 20;
 
+    private final Partition partition;
     private final PartitionId id;
     private final PartitionPorts ports;
     private final Loop loop;
-    private final PublishedView published;
-    private final Supplier<@Nullable PartitionLog> openLog;
-    private final Supplier<PartitionImage> assigned;
-    private final Runnable onReplaced;
 
     // Owned by the loop.
     private boolean isInProgress;
@@ -51,14 +47,11 @@ final class ReplicaRepair {
 
     private final Set<String> logged = new HashSet<>();
 
-    ReplicaRepair(PartitionParts parts) {
-        this.id = parts.id();
-        this.ports = parts.ports();
-        this.loop = parts.loop();
-        this.published = parts.published();
-        this.openLog = parts.log();
-        this.assigned = parts.assigned();
-        this.onReplaced = parts.onChanged();
+    ReplicaRepair(Partition partition) {
+        this.partition = partition;
+        this.id = partition.id();
+        this.ports = partition.ports();
+        this.loop = partition.loop();
     }
 
     /**
@@ -73,7 +66,7 @@ final class ReplicaRepair {
     private void begin(DamagedLogException damage) {
         if (!isInProgress) {
             isInProgress = true;
-            begunInEpoch = assigned.get().leaderEpoch();
+            begunInEpoch = partition.assigned().leaderEpoch();
             batchesRepaired = 0;
             deletedBefore = 0;
             logOnce(String.valueOf(damage.getMessage()));
@@ -90,12 +83,12 @@ final class ReplicaRepair {
 
     /** Null if the log is gone or may have been truncated since the repair began. */
     private @Nullable PartitionLog logOfThisEpoch() {
-        return assigned.get().leaderEpoch() == begunInEpoch ? openLog.get() : null;
+        return partition.assigned().leaderEpoch() == begunInEpoch ? partition.log() : null;
     }
 
     private void advance(Inspection at) {
         PartitionLog log = logOfThisEpoch();
-        PartitionView view = published.view();
+        PartitionView view = partition.view();
         if (log == null || view == null) {
             isInProgress = false;
             return;
@@ -127,7 +120,7 @@ final class ReplicaRepair {
 
     /** In-sync replicas come first, because they have all committed records. */
     private Deque<Integer> peers() {
-        PartitionImage now = assigned.get();
+        PartitionImage now = partition.assigned();
         var peers = new ArrayDeque<Integer>();
         for (int each : now.replicas()) {
             if (each != ports.localId()) {
@@ -148,7 +141,7 @@ final class ReplicaRepair {
             return;
         }
         // The log may start inside the damaged batch.
-        PartitionView view = published.view();
+        PartitionView view = partition.view();
         long offset = Math.max(at.offset(), view == null ? 0 : view.log().logStartOffset());
         noteDeleted(peer, ports.peers().read(peer, id, begunInEpoch, offset))
                 .whenComplete((batches, failure) ->
@@ -166,7 +159,7 @@ final class ReplicaRepair {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause instanceof PeerRecords.Deleted deleted) {
                 loop.execute(() -> {
-                    if (assigned.get().isr().contains(peer)) {
+                    if (partition.assigned().isr().contains(peer)) {
                         deletedBefore = deleted.logStartOffset;
                     }
                 });
@@ -180,7 +173,7 @@ final class ReplicaRepair {
      */
     private void adoptDeletion() {
         PartitionLog log = logOfThisEpoch();
-        PartitionView view = published.view();
+        PartitionView view = partition.view();
         if (log == null || view == null || !ports.store().reportsReplicas()) {
             return;
         }
@@ -191,7 +184,7 @@ final class ReplicaRepair {
                     id,
                     start);
             log.deleteRecordsBefore(start);
-            onReplaced.run();
+            partition.onSegmentsChanged();
         }
     }
 
@@ -213,7 +206,7 @@ final class ReplicaRepair {
         }
         if (plan == null) {
             giveUp("no other reachable replica has an intact copy of offset " + at.offset());
-        } else if (!assigned.get().isr().contains(ports.localId())) {
+        } else if (!partition.assigned().isr().contains(ports.localId())) {
             // It could copy a value whose tombstone the leader has dropped and will never send.
             giveUp("whole segments are repaired when the replica is in sync again");
         } else {
@@ -240,7 +233,7 @@ final class ReplicaRepair {
 
     private void onRewritten(@Nullable String failure) {
         // A failed attempt may have rolled the log, too.
-        onReplaced.run();
+        partition.onSegmentsChanged();
         if (failure == null) {
             logged.clear();
             LOG.warn("{}: rebuilt a damaged segment from other replicas", id);

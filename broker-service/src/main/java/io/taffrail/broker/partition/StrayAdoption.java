@@ -32,9 +32,9 @@ public final class StrayAdoption {
             return;
         }
         try {
-            require(check.parts(), check.inspect());
+            require(partition, check.inspect());
             partition.forgetLog();
-            check.parts().ports().store().adopt(partition.id(), stray);
+            partition.ports().store().adopt(partition.id(), stray);
             done.complete(null);
         } catch (IOException e) {
             done.completeExceptionally(e);
@@ -42,11 +42,11 @@ public final class StrayAdoption {
         check.restart();
     }
 
-    private static void require(PartitionParts parts, LogReport current) throws IOException {
-        PartitionId id = parts.id();
-        List<Integer> replicas = parts.assigned().get().replicas();
-        PartitionLog open = parts.log().get();
-        if (!parts.ports().store().reportsReplicas()) {
+    private static void require(Partition partition, LogReport current) throws IOException {
+        PartitionId id = partition.id();
+        List<Integer> replicas = partition.assigned().replicas();
+        PartitionLog open = partition.log();
+        if (!partition.ports().store().reportsReplicas()) {
             throw new IOException(
                     "Adopting a log requires %s %d. Raise the level first."
                             .formatted(RulesLevels.FEATURE, RulesLevels.REPLICA_REPORTS));
@@ -54,7 +54,7 @@ public final class StrayAdoption {
         if (replicas.size() > 1) {
             throw new IOException(
                     "%s has the replicas %s. Adopt the log into a partition whose only replica is on broker %d, then add replicas."
-                            .formatted(id, replicas, parts.ports().localId()));
+                            .formatted(id, replicas, partition.ports().localId()));
         }
         if (current.endOffset() > 0) {
             throw new IOException(

@@ -29,4 +29,8 @@ final class DeliveryDelay {
         wakeMs = Math.min(seenMs, nowMs - Math.max(0, ageMs)) + delayMs;
         return false;
     }
+
+    void cancelWake() {
+        wakeMs = Long.MAX_VALUE;
+    }
 }

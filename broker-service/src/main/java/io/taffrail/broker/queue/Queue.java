@@ -167,7 +167,7 @@ final class Queue {
             published = counts();
         }
         timer.at(Math.min(nowMs + TIMER_MS_MAX, Math.min(state.nextWakeMs(), delay.wakeMs)), nowMs);
-        delay.wakeMs = Long.MAX_VALUE;
+        delay.cancelWake();
     }
 
     private void wake() {

@@ -60,15 +60,15 @@ class FetchSessionTest {
     @Test
     void anUpdatedPositionIsCheckedAndReportedAgain() {
         ask(ORDERS, TRADES);
-        position(ORDERS).isReported = true;
-        position(TRADES).isReported = true;
+        position(ORDERS).markReported();
+        position(TRADES).markReported();
         rest(ORDERS, TRADES);
 
         ask(ORDERS);
 
         assertThat(toLookAt()).containsExactly(ORDERS);
-        assertThat(position(ORDERS).isReported).isFalse();
-        assertThat(position(TRADES).isReported).isTrue();
+        assertThat(position(ORDERS).markReported()).isTrue();
+        assertThat(position(TRADES).markReported()).isFalse();
     }
 
     @Test
@@ -120,6 +120,23 @@ class FetchSessionTest {
         position.markSent(at(10, 0));
         position.markSent(at(10, 0).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
         assertThat(position.hasUpdate(at(10, 0))).isTrue();
+    }
+
+    @Test
+    void theHighWatermarkIsSentAgainToAFollowerThatHadToTruncate() {
+        ask(ORDERS);
+        Position position = position(ORDERS);
+        var diverging = new EpochEndOffset().setEpoch(2).setEndOffset(5);
+        position.markSent(at(10, 0).setDivergingEpoch(diverging));
+        assertThat(position.hasUpdate(at(10, 0))).isTrue();
+    }
+
+    @Test
+    void theHighWatermarkIsSentAgainInANewLeaderEpoch() {
+        ask(ORDERS);
+        position(ORDERS).markSent(at(10, 0));
+        session.update(Map.of(ORDERS, new FetchPartition().setCurrentLeaderEpoch(3)), List.of());
+        assertThat(position(ORDERS).hasUpdate(at(10, 0))).isTrue();
     }
 
     @Test

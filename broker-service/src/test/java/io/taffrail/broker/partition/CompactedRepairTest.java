@@ -18,13 +18,11 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.Disk;
-import io.taffrail.kernel.metadata.PartitionImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -96,15 +94,15 @@ class CompactedRepairTest {
         bytes[300] ^= 1;
         Files.write(file, bytes);
         PartitionLog log = open(1);
-        var published = new PublishedView();
-        published.publish(
-                log.view(), new ReplicaRole.Follower(2, 0), log.view().endOffset(), false);
-        var ports = QuietPorts.of(1, new SyncedAtOnce(root.resolve("unused"), 1), this::respond);
-        var image = PartitionImage.created(0, List.of(1, 2, 3), List.of(1, 2, 3));
-        var repair =
-                new ReplicaRepair(
-                        new PartitionParts(
-                                ID, ports, loop, published, () -> log, () -> image, () -> {}));
+        Partition repair =
+                OpenPartitions.of(
+                        ID,
+                        log,
+                        log.view().endOffset(),
+                        false,
+                        this::respond,
+                        loop,
+                        root.resolve("unused"));
         for (int attempt = 0; ; attempt++) {
             try {
                 records(log);

@@ -13,7 +13,6 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.Disk;
-import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -61,24 +60,15 @@ class ReplicaRepairTest {
 
     private final Map<Integer, Replica> others = new HashMap<>();
     private final List<Integer> requested = new ArrayList<>();
-    private final PublishedView published = new PublishedView();
+
     private final HandLoop loop = new HandLoop();
-    private final PartitionImage image =
-            PartitionImage.created(0, List.of(1, 2, 3), List.of(1, 2, 3));
-    private LogStore store;
     private Replica mine;
     private PartitionLog log;
     private byte[] written;
+    private int starts;
 
     @BeforeEach
     void writeAndStop() throws IOException {
-        store =
-                new SyncedAtOnce(root.resolve("of-nobody"), 1) {
-                    @Override
-                    public boolean reportsReplicas() {
-                        return true;
-                    }
-                };
         Replica first = open(1);
         for (int i = 0; i < RECORDS; i++) {
             first.log.append(
@@ -112,13 +102,21 @@ class ReplicaRepairTest {
                 directory, directory.openLog(NAME, TOPIC_ID, CONFIG, new BatchValidator()));
     }
 
-    private ReplicaRepair startAgain() throws IOException {
+    private Partition startAgain() throws IOException {
+        return startAgain(RECORDS);
+    }
+
+    private Partition startAgain(long highWatermark) throws IOException {
         mine = open(1);
         log = mine.log;
-        published.publish(log.view(), new ReplicaRole.Follower(2, 0), RECORDS, false);
-        var ports = QuietPorts.of(1, store, this::response);
-        return new ReplicaRepair(
-                new PartitionParts(ID, ports, loop, published, () -> log, () -> image, () -> {}));
+        return OpenPartitions.of(
+                ID,
+                log,
+                highWatermark,
+                true,
+                this::response,
+                loop,
+                root.resolve("unused-" + ++starts));
     }
 
     private CompletableFuture<ByteBuffer> response(
@@ -222,7 +220,7 @@ class ReplicaRepairTest {
                 continue;
             }
             flip(segment(1, 1), position, random.nextInt(8));
-            ReplicaRepair repair = startAgain();
+            Partition repair = startAgain();
 
             byte[] read = readAll(log, repair::onUnreadable);
 
@@ -238,7 +236,7 @@ class ReplicaRepairTest {
     void theBaseOffsetOfASegmentsLastBatchIsRepairedInThatSegment() throws IOException {
         byte[] whole = Files.readAllBytes(segment(1, 1));
         flip(segment(1, 1), whole.length - TestLog.batch(1).remaining() + 7, 0);
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
         var met = new ArrayList<String>();
 
         byte[] read =
@@ -261,7 +259,7 @@ class ReplicaRepairTest {
             opened.seek(1_000);
             opened.write(new byte[512]);
         }
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
 
         assertThat(readAll(log, repair::onUnreadable)).isEqualTo(written);
         assertThat(Files.readAllBytes(segment(1, 0))).isEqualTo(whole);
@@ -273,7 +271,7 @@ class ReplicaRepairTest {
         others.get(3).stop();
         flip(segment(3, 0), 70, 1);
         others.put(3, open(3));
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
 
         assertThat(readAll(log, repair::onUnreadable)).isEqualTo(written);
         assertThat(requested).containsExactly(3, 2);
@@ -286,7 +284,7 @@ class ReplicaRepairTest {
         others.get(3).stop();
         flip(segment(3, 0), LEADER_EPOCH_LAST_BYTE, 0);
         others.put(3, open(3));
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
 
         assertThat(readAll(log, repair::onUnreadable)).isEqualTo(written);
         assertThat(requested).containsExactly(3, 2);
@@ -295,7 +293,7 @@ class ReplicaRepairTest {
     @Test
     void withoutAnIntactCopyTheDamageStaysAndIsRetriedLater() throws IOException {
         flip(segment(1, 0), 75, 3);
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
         Map<Integer, Replica> all = Map.copyOf(others);
         others.put(2, mine);
         others.put(3, mine);
@@ -321,7 +319,7 @@ class ReplicaRepairTest {
                 opened.setLength(2L * TestLog.batch(1).remaining() + bytesOfThirdBatch);
             }
         }
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
         var met = new ArrayList<String>();
 
         byte[] read =
@@ -331,8 +329,6 @@ class ReplicaRepairTest {
                             met.add(damage.getMessage());
                             assertThat(met).as("times it was met").hasSizeLessThan(3);
                             repair.onUnreadable(damage);
-                            published.publish(
-                                    log.view(), new ReplicaRole.Follower(2, 0), RECORDS, false);
                         });
 
         assertThat(read).isEqualTo(written);
@@ -343,7 +339,7 @@ class ReplicaRepairTest {
         flip(segment(1, 0), 75, 3);
         others.get(3).log.deleteRecordsBefore(5);
         others.get(2).log.deleteRecordsBefore(5);
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
 
         repair.onUnreadable(damageAt(0));
 
@@ -354,7 +350,7 @@ class ReplicaRepairTest {
     void aReplicaThatStillHasDeletedRecordsRepairsThem() throws IOException {
         flip(segment(1, 0), 75, 3);
         others.get(3).log.deleteRecordsBefore(5);
-        ReplicaRepair repair = startAgain();
+        Partition repair = startAgain();
 
         assertThat(readAll(log, repair::onUnreadable)).isEqualTo(written);
     }
@@ -373,8 +369,7 @@ class ReplicaRepairTest {
     @Test
     void unreplicatedRecordsAreNotRepairedBecauseTheyMayBeTruncated() throws IOException {
         flip(segment(1, 0), 75, 3);
-        ReplicaRepair repair = startAgain();
-        published.publish(log.view(), new ReplicaRole.Follower(2, 0), 0, false);
+        Partition repair = startAgain(0);
 
         repair.onUnreadable(damageAt(0));
 

@@ -1,6 +1,4 @@
 package io.taffrail.standalone.http;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,8 +28,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -225,7 +225,7 @@ class LargestResultsTest {
 
         String value = "x".repeat(500_000);
         String transaction =
-                "{\"op\":\"transaction\",\"id\":\"1\",\"records\":[{\"topic\":\"plain\",\"value\":\""
+                "{\"type\":\"transaction\",\"id\":\"1\",\"records\":[{\"topic\":\"plain\",\"value\":\""
                         + value
                         + "\"}]}";
         var committed = new CountDownLatch(600);

@@ -134,9 +134,7 @@ public final class Acquisition {
                 break;
             }
             runs.splitAt(run.first + count);
-            run.deliveries++;
-            run.holder = holder;
-            run.lock = worker == null ? null : worker.lock(count, isLastAttempt);
+            run.acquire(holder, worker == null ? null : worker.lock(count, isLastAttempt));
             runs.set(run, Run.State.ACQUIRED, nowMs + lockMs);
         }
         return records() > before;

@@ -72,4 +72,74 @@ final class Run {
                 "this worker does not hold the record at offset %d: the lock may have expired or the leader changed, so acknowledge sooner or renew the lock"
                         .formatted(offset));
     }
+
+    void acquire(String member, WorkerLocks.@Nullable Lock workerLock) {
+        deliveries++;
+        holder = member;
+        lock = workerLock;
+    }
+
+    /** The delivery did not reach the worker. */
+    void refundDelivery() {
+        deliveries--;
+    }
+
+    void release() {
+        holder = null;
+    }
+
+    void reject(String why) {
+        holder = null;
+        reason = why;
+    }
+
+    void restore(int storedDeliveries, long storedWakeMs, @Nullable String storedReason) {
+        deliveries = storedDeliveries;
+        wakeMs = storedWakeMs;
+        reason = storedReason;
+    }
+
+    void markKeyUnknown() {
+        isKeyUnknown = true;
+    }
+
+    // The following changes affect the indexes of Runs, so only it may make them.
+
+    void setState(State next, long nextWakeMs) {
+        state = next;
+        wakeMs = nextWakeMs;
+    }
+
+    /**
+     * @param previous the last unfinished record of that key
+     */
+    void setKey(@Nullable KeyHash known, @Nullable Run previous) {
+        isKeyUnknown = false;
+        key = known;
+        previousOfKey = previous;
+        if (previous != null) {
+            previous.nextOfKey = this;
+        }
+    }
+
+    /** Removes this run from the records of its key. */
+    void unlink() {
+        if (previousOfKey != null) {
+            previousOfKey.nextOfKey = nextOfKey;
+        }
+        if (nextOfKey != null) {
+            nextOfKey.previousOfKey = previousOfKey;
+        }
+    }
+
+    /** Ends this run before the offset, and returns the rest. */
+    Run splitAt(long offset) {
+        var rest = new Run(offset, last, state);
+        rest.restore(deliveries, wakeMs, reason);
+        rest.holder = holder;
+        rest.lock = lock;
+        rest.isKeyUnknown = isKeyUnknown;
+        last = offset - 1;
+        return rest;
+    }
 }

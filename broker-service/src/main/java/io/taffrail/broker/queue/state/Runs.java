@@ -51,14 +51,12 @@ final class Runs {
         all.remove(run.first);
         Run previous = run.previousOfKey;
         Run next = run.nextOfKey;
-        if (previous != null) {
-            previous.nextOfKey = next;
-        }
         if (next != null) {
             index(next, -1);
-            next.previousOfKey = previous;
+            run.unlink();
             index(next, 1);
         } else if (run.key != null) {
+            run.unlink();
             lastOfKey.compute(run.key, (_, _) -> previous);
         }
     }
@@ -68,21 +66,14 @@ final class Runs {
             run.unlock();
         }
         index(run, -1);
-        run.state = state;
-        run.wakeMs = wakeMs;
+        run.setState(state, wakeMs);
         index(run, 1);
     }
 
     /** Puts a single record behind the other unfinished records of its key. */
     void setKey(Run run, @Nullable KeyHash key) {
         index(run, -1);
-        run.isKeyUnknown = false;
-        run.key = key;
-        Run previous = key == null ? null : lastOfKey.put(key, run);
-        run.previousOfKey = previous;
-        if (previous != null) {
-            previous.nextOfKey = run;
-        }
+        run.setKey(key, key == null ? null : lastOfKey.put(key, run));
         index(run, 1);
     }
 
@@ -103,15 +94,8 @@ final class Runs {
         if (run == null || run.first == offset) {
             return;
         }
-        var rest = new Run(offset, run.last, run.state);
-        rest.deliveries = run.deliveries;
-        rest.wakeMs = run.wakeMs;
-        rest.holder = run.holder;
-        rest.lock = run.lock;
-        rest.reason = run.reason;
-        rest.isKeyUnknown = run.isKeyUnknown;
         index(run, -1);
-        run.last = offset - 1;
+        Run rest = run.splitAt(offset);
         index(run, 1);
         add(rest);
     }

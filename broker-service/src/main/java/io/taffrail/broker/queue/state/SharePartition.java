@@ -73,15 +73,15 @@ public final class SharePartition {
                         ? State.ARCHIVING
                         : leftMs > 0 ? State.DELAYED : State.AVAILABLE;
         Run run = newRun(stored.first(), Math.min(stored.last(), frontier - 1), state);
-        run.deliveries = stored.deliveries();
-        run.wakeMs = nowMs + leftMs;
-        run.reason = stored.reason();
+        run.restore(stored.deliveries(), nowMs + leftMs, stored.reason());
         runs.add(run);
     }
 
     private Run newRun(long first, long last, State state) {
         var run = new Run(first, last, state);
-        run.isKeyUnknown = settings.isOrdered();
+        if (settings.isOrdered()) {
+            run.markKeyUnknown();
+        }
         return run;
     }
 
@@ -297,7 +297,7 @@ public final class SharePartition {
                                             ? settings.lockMs()
                                             : acknowledgement.millis()));
             case RETURN -> {
-                run.deliveries--;
+                run.refundDelivery();
                 hasChanged |= acknowledgement.millis() > 0;
                 delay(run, acknowledgement.millis(), nowMs);
             }
@@ -321,7 +321,7 @@ public final class SharePartition {
     }
 
     private void delay(Run run, long delayMs, long nowMs) {
-        run.holder = null;
+        run.release();
         runs.set(run, delayMs > 0 ? State.DELAYED : State.AVAILABLE, nowMs + delayMs);
     }
 
@@ -329,8 +329,7 @@ public final class SharePartition {
         if (settings.deadLetterTopic().isEmpty()) {
             finish(run, new Totals(0, 0, run.size(), 0));
         } else {
-            run.holder = null;
-            run.reason = reason;
+            run.reject(reason);
             runs.set(run, State.ARCHIVING, 0);
         }
     }

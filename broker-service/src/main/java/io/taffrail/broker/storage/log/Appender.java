@@ -81,7 +81,7 @@ final class Appender {
     AppendResult[] append(List<AppendRequest> requests, int leaderEpoch, long nowMs)
             throws IOException {
         var results = new AppendResult[requests.size()];
-        nextOffset = state.endOffset;
+        nextOffset = state.endOffset();
         isLeading = true;
         admission.beginTurn();
         producers.beginTurn();
@@ -89,15 +89,15 @@ final class Appender {
             AppendRequest request = requests.get(i);
             ByteBuffer batch = request.batches();
             long startNs = request.timer().start();
-            AppendResult result = admission.rejection(request, state.config, leaderEpoch, nowMs);
+            AppendResult result = admission.rejection(request, state.config(), leaderEpoch, nowMs);
             if (result == null) {
                 result = checkProducer(request);
             }
             if (result == null) {
-                ByteBuffer stored = validator.asStored(batch, state.config);
+                ByteBuffer stored = validator.asStored(batch, state.config());
                 result =
                         stored == null
-                                ? new Rejected(validator.tooLargeAsStored(state.config))
+                                ? new Rejected(validator.tooLargeAsStored(state.config()))
                                 : null;
                 batch = stored == null ? batch : stored;
             }
@@ -108,7 +108,8 @@ final class Appender {
             if (result == null) {
                 enqueue(i, batch, leaderEpoch, nowMs);
                 // Only recompressed batches are on the heap, and they may be much larger than sent.
-                if (state.config.compression() != null && pendingBytes >= RECOMPRESSED_BYTES_MAX) {
+                if (state.config().compression() != null
+                        && pendingBytes >= RECOMPRESSED_BYTES_MAX) {
                     flush(results);
                 }
             } else {
@@ -189,16 +190,16 @@ final class Appender {
             return false;
         }
         long relativeOffsetMax = Integer.MAX_VALUE - 1_000_000L;
-        return size + batchBytes > state.config.segmentBytes()
+        return size + batchBytes > state.config().segmentBytes()
                 || nextOffset - active.baseOffset() > relativeOffsetMax
-                || active.isIndexFull(state.config.indexBytes())
+                || active.isIndexFull(state.config().indexBytes())
                 || isOld(active.firstTimestamp(), batchTimestamp, nowMs - usedSinceMs);
     }
 
     /** Uses the record timestamps, or the clock if the first record has none. */
     private boolean isOld(long firstTimestamp, long timestamp, long usedForMs) {
         long ageMs = firstTimestamp >= 0 ? timestamp - firstTimestamp : usedForMs;
-        return ageMs > state.config.rollMs(jitterSeed);
+        return ageMs > state.config().rollMs(jitterSeed);
     }
 
     private void enqueue(int request, ByteBuffer batch, int leaderEpoch, long nowMs)
@@ -211,7 +212,7 @@ final class Appender {
                 batch,
                 validator.maxTimestamp(),
                 nextOffset + validator.maxTimestampDelta(),
-                state.config.isLogAppendTime() ? nowMs : BatchHeader.NO_TIMESTAMP,
+                state.config().isLogAppendTime() ? nowMs : BatchHeader.NO_TIMESTAMP,
                 nowMs);
     }
 
@@ -247,7 +248,7 @@ final class Appender {
             if (aborted != null) {
                 // Undone if the write is rolled back.
                 state.active().abortedOrNew(false).append(aborted);
-                state.hasAborted = true;
+                state.markAborted();
                 pendingAborts++;
             }
         }
@@ -282,7 +283,7 @@ final class Appender {
                 active.abortedOrNew(false).undo(pendingAborts);
             }
             state.producers.rollBack();
-            nextOffset = state.endOffset;
+            nextOffset = state.endOffset();
             for (int i = 0; i < pending.size(); i++) {
                 PendingBatch batch = pending.get(i);
                 results[batch.request] = full(e);
@@ -306,7 +307,7 @@ final class Appender {
             boolean isGone =
                     results[i] instanceof Appended appended
                             && appended.isDuplicate()
-                            && appended.lastOffset() >= state.endOffset;
+                            && appended.lastOffset() >= state.endOffset();
             if (isGone) {
                 results[i] = full(e);
             }
@@ -320,15 +321,15 @@ final class Appender {
                 batch.sizeBytes,
                 batch.maxTimestamp,
                 batch.maxTimestampOffset,
-                state.config.indexIntervalBytes());
-        state.epochs = state.epochs.with(batch.leaderEpoch, batch.baseOffset);
-        state.endOffset = batch.lastOffset + 1;
+                state.config().indexIntervalBytes());
+        state.addEpoch(batch.leaderEpoch, batch.baseOffset);
+        state.onAppended(batch.lastOffset);
         results[batch.request] =
                 new Appended(
                         batch.baseOffset,
                         batch.lastOffset,
                         batch.logAppendTimeMs,
-                        state.logStartOffset,
+                        state.logStartOffset(),
                         false);
     }
 
@@ -354,7 +355,7 @@ final class Appender {
      */
     AppendResult appendAsFollower(ByteBuffer batches, long nowMs) throws IOException {
         var results = new AppendResult[1];
-        nextOffset = state.endOffset;
+        nextOffset = state.endOffset();
         isLeading = false;
         long firstOffset = -1;
         int position = batches.position();
@@ -400,10 +401,10 @@ final class Appender {
             return rejected;
         }
         return new Appended(
-                firstOffset < 0 ? state.endOffset : firstOffset,
-                state.endOffset - 1,
+                firstOffset < 0 ? state.endOffset() : firstOffset,
+                state.endOffset() - 1,
                 BatchHeader.NO_TIMESTAMP,
-                state.logStartOffset,
+                state.logStartOffset(),
                 false);
     }
 
@@ -412,13 +413,13 @@ final class Appender {
      * DeleteRecords on the leader; otherwise -1.
      */
     long firstOffsetAcrossStart(ByteBuffer batches) {
-        if (state.logStartOffset < state.endOffset
+        if (state.logStartOffset() < state.endOffset()
                 || batches.remaining() < BatchHeader.SIZE_BYTES) {
             return -1;
         }
         header.wrap(batches, batches.position());
         boolean isAcross =
-                header.baseOffset() < state.endOffset && state.endOffset <= header.lastOffset();
+                header.baseOffset() < state.endOffset() && state.endOffset() <= header.lastOffset();
         return isAcross && header.sizeInBytes() <= batches.remaining() ? header.baseOffset() : -1;
     }
 }

@@ -9,7 +9,6 @@ import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Ready;
 import io.taffrail.broker.storage.compact.RetryableBatches;
 import io.taffrail.broker.storage.read.AbortedBatches;
-import io.taffrail.broker.storage.read.AbortedCheck;
 import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
@@ -60,14 +59,14 @@ public final class Compactions {
      */
     public @Nullable DirtyPart due(long upToOffset, long nowMs) throws IOException {
         List<ClosedSegment> closed = closed();
-        var rules = state.config.compaction();
+        var rules = state.config().compaction();
         DirtyPart dirty =
-                DirtyPart.of(closed, state.compacted.cleanOffset(), upToOffset, rules, nowMs);
+                DirtyPart.of(closed, state.compacted().cleanOffset(), upToOffset, rules, nowMs);
         return !dirty.isEmpty() && dirty.isDue(rules, oldestMs(dirty), nowMs) ? dirty : null;
     }
 
     private long oldestMs(DirtyPart dirty) throws IOException {
-        if (state.config.compaction().lagMaxMs() == Long.MAX_VALUE) {
+        if (state.config().compaction().lagMaxMs() == Long.MAX_VALUE) {
             return -1;
         }
         Segment first = state.segments.getFirst();
@@ -85,7 +84,7 @@ public final class Compactions {
         for (int i = 0; i + 1 < state.segments.size(); i++) {
             Segment segment = state.segments.get(i);
             long endOffset = state.segments.get(i + 1).baseOffset();
-            if (endOffset > state.syncedOffset
+            if (endOffset > state.syncedOffset()
                     || state.unsyncedSealed.contains(segment)
                     || sync.isSyncing(segment)) {
                 break;
@@ -119,7 +118,7 @@ public final class Compactions {
         var tombstones =
                 new Tombstones(
                         nowMs,
-                        state.config.compaction().tombstoneMs(),
+                        state.config().compaction().tombstoneMs(),
                         mayDropTombstones,
                         marksExpiry);
         return new LogCompaction(
@@ -133,7 +132,7 @@ public final class Compactions {
                         dirty,
                         new RetryableBatches(state.producers.entries(), dirty.toOffset()),
                         tombstones,
-                        state.config,
+                        state.config(),
                         cancellation()),
                 limits);
     }
@@ -178,7 +177,7 @@ public final class Compactions {
                 return null;
             }
             // One of the replicas was compacted under an earlier policy.
-            state.compacted = Compacted.IN_PART;
+            state.markCompactedInPart();
         }
         state.generation.incrementAndGet();
         return new RewritePlan(state, damage, cancellation());
@@ -195,7 +194,7 @@ public final class Compactions {
         List<ClosedSegment> closed = closed();
         if (plan.last() == state.active() && state.active().sizeBytes() > 0) {
             state.roll();
-            state.isTouched = true;
+            state.touch();
             publish.run();
         }
         return plan.parts(closed);
@@ -222,13 +221,13 @@ public final class Compactions {
         // Nothing precedes offset 0, and a positive offset records that the log was compacted.
         long cleanOffset = Math.max(1, plan.fromOffset());
         state.generation.incrementAndGet();
-        state.compacted = state.compacted.truncatedTo(cleanOffset);
+        state.limitCompactedTo(cleanOffset);
         publish.run();
         journal.lowerCleanOffset(cleanOffset);
         journal.forgetLog();
         // The new segments have no index of aborted transactions, and retained records may need
         // one.
-        state.abortedCheck = new AbortedCheck(state.endOffset);
+        state.resetAbortedCheck(state.endOffset());
         var ordered = new ArrayList<>(complete);
         ordered.sort(
                 Comparator.comparing(
@@ -262,11 +261,11 @@ public final class Compactions {
     /** Records the clean offset of a completed compaction. */
     public void end(LogCompaction ended, long nowMs) {
         if (!ended.isCancelled()) {
-            state.compacted =
+            state.onCompacted(
                     new Compacted(
                             ended.cleanOffset(),
                             nowMs,
-                            state.compacted.savedBytes() + ended.savedBytes());
+                            state.compacted().savedBytes() + ended.savedBytes()));
             publish.run();
         }
     }

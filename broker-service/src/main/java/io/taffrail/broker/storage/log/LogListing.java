@@ -54,14 +54,14 @@ final class LogListing {
                             hasIndex(names, baseOffset, LogFiles.TIME_INDEX));
             if (hasIndex(names, baseOffset, LogFiles.ABORTED_INDEX)) {
                 segment.abortedOrNew(true);
-                state.hasAborted = true;
+                state.markAborted();
             }
             state.segments.add(segment);
         }
         if (state.segments.isEmpty()) {
             state.segments.add(
                     new Segment(state.disk, state.directory, logStartOffset, 0, false, false));
-            state.isDirectoryDirty = true;
+            state.markDirectoryDirty();
         }
     }
 
@@ -92,8 +92,7 @@ final class LogListing {
             return false;
         }
         try {
-            state.epochs = LeaderEpochs.fromLines(Checkpoint.read(state.disk, path));
-            state.syncedEpochs = state.epochs;
+            state.recoverEpochs(LeaderEpochs.fromLines(Checkpoint.read(state.disk, path)));
             return true;
         } catch (IOException e) {
             return false;

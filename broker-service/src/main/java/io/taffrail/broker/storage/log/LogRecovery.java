@@ -6,7 +6,6 @@ import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.producer.ProducerStates;
-import io.taffrail.broker.storage.read.AbortedCheck;
 import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.BatchBody;
 import io.taffrail.broker.storage.segment.BatchScanner;
@@ -86,7 +85,7 @@ public final class LogRecovery {
         listing.loadSegments(start.logStartOffset());
         boolean epochsKnown = listing.loadEpochs();
         Segment first = state.segments.get(0);
-        state.logStartOffset = Math.max(start.logStartOffset(), first.baseOffset());
+        long startOffset = Math.max(start.logStartOffset(), first.baseOffset());
         // The epochs record the start too. They lag only after a crash during a log reset, or
         // during
         // a deletion by an earlier version or on a disk without any space.
@@ -94,44 +93,43 @@ public final class LogRecovery {
                 !start.isClean()
                         && (listing.hadDeleted || first.baseOffset() <= start.logStartOffset());
         boolean lacksStart =
-                state.epochs.size() > 0
-                        && state.logStartOffset > state.epochs.startOffset()
+                state.epochs().size() > 0
+                        && startOffset > state.epochs().startOffset()
                         && !isExplained;
         // The epoch checkpoint may have a newer log start offset than the start offset checkpoint.
-        state.logStartOffset = Math.max(state.logStartOffset, state.epochs.startOffset());
-        state.compacted = start.compacted();
+        state.recoverStart(Math.max(startOffset, state.epochs().startOffset()), start.compacted());
         if (start.isClean()) {
             trustSegments();
         } else {
             checkSegments();
         }
-        long missing = start.isClean() ? 0 : Math.max(0, start.recoveryPoint() - state.endOffset);
-        state.logStartOffset = Math.min(state.logStartOffset, state.endOffset);
-        state.syncedStartOffset = state.logStartOffset;
-        state.compacted = state.compacted.truncatedTo(state.endOffset);
-        if (!epochsKnown || !state.epochs.covers(state.logStartOffset, state.endOffset)) {
+        long missing = start.isClean() ? 0 : Math.max(0, start.recoveryPoint() - state.endOffset());
+
+        if (!epochsKnown || !state.epochs().covers(state.logStartOffset(), state.endOffset())) {
             // A crash can undo a record deletion but keep the removal of its epochs.
             rebuildEpochs();
         }
-        state.epochs = state.epochs.truncatedTo(state.endOffset).startingAt(state.logStartOffset);
+        state.limitEpochsToRecords();
         // A snapshot beyond the recovery point may predate a truncation. The snapshot at the first
         // segment is kept, because it is the only source for the producers of deleted records.
         long firstOffset = first.baseOffset();
         state.deleteSnapshotsOutside(
                 firstOffset,
-                start.isClean() ? state.endOffset : Math.max(firstOffset, start.recoveryPoint()));
+                start.isClean() ? state.endOffset() : Math.max(firstOffset, start.recoveryPoint()));
         var producers = new ProducerRecovery(state);
         long replayedFrom = producers.rebuild(checkedFromOffset);
         // If a snapshot was missing, closing the log writes one.
-        state.isTouched |= replayedFrom < state.endOffset;
-        long trustedFrom = producers.hasFoundDamage() ? state.endOffset : checkedFromOffset;
-        state.abortedCheck = new AbortedCheck(Math.min(trustedFrom, state.endOffset));
+        if (replayedFrom < state.endOffset()) {
+            state.touch();
+        }
+        long trustedFrom = producers.hasFoundDamage() ? state.endOffset() : checkedFromOffset;
+        state.resetAbortedCheck(Math.min(trustedFrom, state.endOffset()));
         makeDurable();
         state.active().closeIdleIndexes();
         return new RecoveryReport(
                 directory,
                 start.isClean(),
-                state.endOffset,
+                state.endOffset(),
                 bytesChecked,
                 bytesTruncated,
                 truncatedAtOffset,
@@ -141,16 +139,15 @@ public final class LogRecovery {
     }
 
     private void rebuildEpochs() throws IOException {
-        state.epochs = LeaderEpochs.EMPTY;
+        state.clearEpochs();
         for (Segment segment : state.segments) {
             if (segment.isBlank()) {
                 continue;
             }
-            BatchScanner scanner = segment.scanFrom(state.logStartOffset, segment.sizeBytes());
+            BatchScanner scanner = segment.scanFrom(state.logStartOffset(), segment.sizeBytes());
             while (scanner.next()) {
                 BatchHeader header = scanner.header();
-                state.epochs =
-                        state.epochs.with(header.partitionLeaderEpoch(), header.baseOffset());
+                state.addEpoch(header.partitionLeaderEpoch(), header.baseOffset());
             }
             scanner.throwIfFaulty();
         }
@@ -173,8 +170,7 @@ public final class LogRecovery {
             scanner.throwIfFaulty();
             active.resume(active.timeIndex().lastTimestamp(), active.timeIndex().lastOffset());
         }
-        state.endOffset = end;
-        state.syncedOffset = end;
+        state.recoverEnd(end, end);
     }
 
     private void rebuildMissingIndexes(Segment segment, long endOffset) throws IOException {
@@ -239,8 +235,7 @@ public final class LogRecovery {
             }
             state.unsyncedSealed.add(segment);
         }
-        state.endOffset = end;
-        state.syncedOffset = Math.min(start.recoveryPoint(), end);
+        state.recoverEnd(end, Math.min(start.recoveryPoint(), end));
     }
 
     /** Whether all records of a closed segment were durable, and some are missing now. */
@@ -289,7 +284,9 @@ public final class LogRecovery {
             throws IOException {
         long sizeBytes = segment.sizeBytes();
         segment.startOver(position, offset);
-        state.epochs = mayTruncate ? state.epochs.truncatedTo(offset) : state.epochs;
+        if (mayTruncate) {
+            state.truncateEpochsTo(offset);
+        }
         var scanner = new BatchScanner(segment.file(), position, sizeBytes, segment.baseOffset());
         BatchHeader header = scanner.header();
         String fault = null;
@@ -308,8 +305,7 @@ public final class LogRecovery {
                 end = header.nextOffset();
                 state.noteCompaction(header);
                 if (mayTruncate) {
-                    state.epochs =
-                            state.epochs.with(header.partitionLeaderEpoch(), header.baseOffset());
+                    state.addEpoch(header.partitionLeaderEpoch(), header.baseOffset());
                 }
                 segment.added(
                         header.baseOffset(),
@@ -364,14 +360,14 @@ public final class LogRecovery {
     /** The recovered data may exist only in the page cache, for example after a kill. */
     private void makeDurable() throws IOException {
         boolean isDurable =
-                state.syncedOffset == state.endOffset
+                state.syncedOffset() == state.endOffset()
                         && bytesTruncated == 0
                         && indexesRebuilt == 0
                         && !hasChangedFiles;
         if (!isDurable) {
             var sync = new LogSync(state);
-            state.isDirectoryDirty = true;
-            state.isTouched = true;
+            state.markDirectoryDirty();
+            state.touch();
             SyncTask task = sync.begin();
             if (task != null) {
                 task.run();

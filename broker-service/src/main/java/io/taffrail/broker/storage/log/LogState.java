@@ -22,9 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mutable state of a log, shared by the classes that append, sync, apply retention and
- * truncate. All of them run on the loop that owns the log; only {@link PartitionLog} publishes
- * views of it.
+ * The segments, offsets and epochs of a log, and their transitions. Confined to the loop that owns
+ * the log; only {@link PartitionLog} publishes views of it.
  */
 final class LogState {
 
@@ -34,16 +33,16 @@ final class LogState {
     final ProducerStates producers;
     final TailCopy tailCopy = new TailCopy();
 
-    LogConfig config;
-    LeaderEpochs epochs;
-    long logStartOffset;
-    long endOffset;
-    long syncedOffset;
+    private LogConfig config;
+    private LeaderEpochs epochs;
+    private long logStartOffset;
+    private long endOffset;
+    private long syncedOffset;
 
     /** The log start offset that survives a power loss. */
-    long syncedStartOffset;
+    private long syncedStartOffset;
 
-    Compacted compacted = Compacted.NEVER;
+    private Compacted compacted = Compacted.NEVER;
 
     /**
      * Incremented when the log is truncated, repaired or closed, or its compaction settings change.
@@ -52,21 +51,21 @@ final class LogState {
     final AtomicInteger generation = new AtomicInteger();
 
     /** Set at the end of recovery; until then every index is trusted. */
-    AbortedCheck abortedCheck = new AbortedCheck(0);
+    private AbortedCheck abortedCheck = new AbortedCheck(0);
 
     /**
      * Whether the log has been modified since it was opened; if not, the files match this state.
      */
-    boolean isTouched;
+    private boolean isTouched;
 
     /** Whether files were added, renamed or removed since the directory was last synced. */
-    boolean isDirectoryDirty;
+    private boolean isDirectoryDirty;
 
     /** The epochs that the checkpoint file holds; compared by identity. */
-    LeaderEpochs syncedEpochs;
+    private LeaderEpochs syncedEpochs;
 
     /** Whether any segment has or had aborted transactions. */
-    boolean hasAborted;
+    private boolean hasAborted;
 
     /** Sealed since the last sync, so that their tails and indexes are not durable yet. */
     final ArrayList<Segment> unsyncedSealed = new ArrayList<>();
@@ -90,6 +89,156 @@ final class LogState {
         this.producers = producers;
         this.epochs = epochs;
         this.syncedEpochs = epochs;
+    }
+
+    LogConfig config() {
+        return config;
+    }
+
+    LeaderEpochs epochs() {
+        return epochs;
+    }
+
+    long logStartOffset() {
+        return logStartOffset;
+    }
+
+    long endOffset() {
+        return endOffset;
+    }
+
+    long syncedOffset() {
+        return syncedOffset;
+    }
+
+    long syncedStartOffset() {
+        return syncedStartOffset;
+    }
+
+    Compacted compacted() {
+        return compacted;
+    }
+
+    AbortedCheck abortedCheck() {
+        return abortedCheck;
+    }
+
+    boolean isTouched() {
+        return isTouched;
+    }
+
+    boolean isDirectoryDirty() {
+        return isDirectoryDirty;
+    }
+
+    LeaderEpochs syncedEpochs() {
+        return syncedEpochs;
+    }
+
+    boolean hasAborted() {
+        return hasAborted;
+    }
+
+    void touch() {
+        isTouched = true;
+    }
+
+    void markDirectoryDirty() {
+        isDirectoryDirty = true;
+    }
+
+    void markAborted() {
+        hasAborted = true;
+    }
+
+    void onCompacted(Compacted result) {
+        compacted = result;
+    }
+
+    void markCompactedInPart() {
+        compacted = Compacted.IN_PART;
+    }
+
+    void limitCompactedTo(long offset) {
+        compacted = compacted.truncatedTo(offset);
+    }
+
+    /**
+     * @param offset the indexes of aborted transactions before it have not been verified
+     */
+    void resetAbortedCheck(long offset) {
+        abortedCheck = new AbortedCheck(offset);
+    }
+
+    /** Has no effect if that is already the latest epoch. */
+    void addEpoch(int leaderEpoch, long startOffset) {
+        epochs = epochs.with(leaderEpoch, startOffset);
+    }
+
+    void truncateEpochsTo(long offset) {
+        epochs = epochs.truncatedTo(offset);
+    }
+
+    void limitEpochsToRecords() {
+        epochs = epochs.truncatedTo(endOffset).startingAt(logStartOffset);
+    }
+
+    void clearEpochs() {
+        epochs = LeaderEpochs.EMPTY;
+    }
+
+    void recoverEpochs(LeaderEpochs checkpointed) {
+        epochs = checkpointed;
+        syncedEpochs = checkpointed;
+    }
+
+    void recoverStart(long offset, Compacted checkpointed) {
+        logStartOffset = offset;
+        compacted = checkpointed;
+    }
+
+    /** The checkpoints may be ahead of the records that have survived. */
+    void recoverEnd(long offset, long durableOffset) {
+        endOffset = offset;
+        syncedOffset = durableOffset;
+        logStartOffset = Math.min(logStartOffset, offset);
+        syncedStartOffset = logStartOffset;
+        limitCompactedTo(offset);
+    }
+
+    void onAppended(long lastOffset) {
+        endOffset = lastOffset + 1;
+    }
+
+    /** The sync covers the sealed segments and the directory as they are now. */
+    void onSyncStarted() {
+        unsyncedSealed.clear();
+        isDirectoryDirty = false;
+    }
+
+    void onSynced(LeaderEpochs checkpointed, long startOffset, long upToOffset) {
+        syncedEpochs = checkpointed;
+        syncedStartOffset = startOffset;
+        syncedOffset = Math.max(syncedOffset, upToOffset);
+    }
+
+    /** Ends the log at the offset, in memory. This cancels a running compaction or repair. */
+    void truncateTo(long offset) {
+        generation.incrementAndGet();
+        endOffset = offset;
+        syncedOffset = Math.min(syncedOffset, offset);
+        truncateEpochsTo(offset);
+        abortedCheck.truncateTo(offset);
+    }
+
+    /** Starts an empty log at the segment's base offset, after all other segments were removed. */
+    void restartWith(Segment fresh) {
+        unsyncedSealed.clear();
+        segments.add(fresh);
+        logStartOffset = fresh.baseOffset();
+        clearEpochs();
+        abortedCheck.truncateTo(0);
+        producers.clear();
     }
 
     /** A change of the compaction settings cancels a running compaction. */

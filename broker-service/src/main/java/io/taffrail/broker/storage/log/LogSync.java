@@ -47,19 +47,20 @@ final class LogSync {
      * partitions would cost as many syncs.
      */
     boolean isDirty() {
-        boolean hasNewNames = state.isDirectoryDirty && (state.isTouched || state.endOffset > 0);
-        return state.syncedOffset < state.endOffset
+        boolean hasNewNames =
+                state.isDirectoryDirty() && (state.isTouched() || state.endOffset() > 0);
+        return state.syncedOffset() < state.endOffset()
                 || hasNewNames
                 || hasNewStart()
                 || hasNewEpochs();
     }
 
     private boolean hasNewStart() {
-        return state.syncedStartOffset != state.logStartOffset;
+        return state.syncedStartOffset() != state.logStartOffset();
     }
 
     private boolean isCheckpointCurrent() {
-        return state.syncedEpochs == state.epochs && !hasNewStart();
+        return state.syncedEpochs() == state.epochs() && !hasNewStart();
     }
 
     /**
@@ -68,16 +69,16 @@ final class LogSync {
      * every epoch without a record.
      */
     private LeaderEpochs checkpoint() {
-        long start = state.logStartOffset;
-        boolean lacksLine = state.epochs.size() == 0 && start > 0 && start >= state.endOffset;
-        return lacksLine ? state.epochs.with(0, start) : state.epochs.startingAt(start);
+        long start = state.logStartOffset();
+        boolean lacksLine = state.epochs().size() == 0 && start > 0 && start >= state.endOffset();
+        return lacksLine ? state.epochs().with(0, start) : state.epochs().startingAt(start);
     }
 
     private boolean hasNewEpochs() {
-        return state.syncedEpochs != state.epochs
-                && !state.epochs
-                        .truncatedTo(state.endOffset)
-                        .isSameAs(state.syncedEpochs.truncatedTo(state.endOffset));
+        return state.syncedEpochs() != state.epochs()
+                && !state.epochs()
+                        .truncatedTo(state.endOffset())
+                        .isSameAs(state.syncedEpochs().truncatedTo(state.endOffset()));
     }
 
     boolean isRunning() {
@@ -94,23 +95,22 @@ final class LogSync {
                         state.disk,
                         state.directory,
                         state.filesToSync(),
-                        state.isDirectoryDirty,
+                        state.isDirectoryDirty(),
                         isCheckpointCurrent() ? null : checkpoint(),
-                        state.endOffset,
+                        state.endOffset(),
                         tail());
         if (state.hasUnfinishedChange()) {
             task.rejectForSpace();
         }
         state.tailCopy.clear();
-        pendingEpochs = state.epochs;
-        pendingStartOffset = state.logStartOffset;
+        pendingEpochs = state.epochs();
+        pendingStartOffset = state.logStartOffset();
         pendingSegment = state.active();
         pendingBytes = pendingSegment.sizeBytes();
         pinned.addAll(state.unsyncedSealed);
         pinned.add(pendingSegment);
         pinned.forEach(Segment::pin);
-        state.unsyncedSealed.clear();
-        state.isDirectoryDirty = false;
+        state.onSyncStarted();
         truncatedAtOffset = Long.MAX_VALUE;
         running = task;
         return task;
@@ -122,7 +122,7 @@ final class LogSync {
                 active == durableSegment
                         && active.sizeBytes() > durableBytes
                         && state.unsyncedSealed.isEmpty()
-                        && !state.isDirectoryDirty
+                        && !state.isDirectoryDirty()
                         && isCheckpointCurrent();
         return isTailAll
                 ? new LogTail(
@@ -153,7 +153,7 @@ final class LogSync {
         end();
         durableSegment = null;
         lacksSpace = true;
-        state.isDirectoryDirty = true;
+        state.markDirectoryDirty();
     }
 
     void complete(SyncTask task) {
@@ -163,11 +163,8 @@ final class LogSync {
                 task.upToOffset());
         end();
         lacksSpace = false;
-        state.syncedEpochs = pendingEpochs;
-        state.syncedStartOffset = pendingStartOffset;
-
-        state.syncedOffset =
-                Math.max(state.syncedOffset, Math.min(task.upToOffset(), truncatedAtOffset));
+        state.onSynced(
+                pendingEpochs, pendingStartOffset, Math.min(task.upToOffset(), truncatedAtOffset));
         durableSegment = truncatedAtOffset == Long.MAX_VALUE ? pendingSegment : null;
         durableBytes = pendingBytes;
     }
@@ -198,6 +195,5 @@ final class LogSync {
      */
     void onTruncated(long offset) {
         truncatedAtOffset = Math.min(truncatedAtOffset, offset);
-        state.syncedOffset = Math.min(state.syncedOffset, offset);
     }
 }

@@ -47,14 +47,14 @@ final class LogTrim {
      */
     boolean retain(long highWatermark, long nowMs) throws IOException {
         if (state.disk.volume().space().isScarce()
-                && state.logStartOffset == state.endOffset
+                && state.logStartOffset() == state.endOffset()
                 && state.active().sizeBytes() > 0) {
             // DeleteRecords has emptied the log, and no append will roll the segment.
             roll();
         }
         int count =
                 Retention.segmentsToDelete(
-                        ages(), state.logStartOffset, highWatermark, state.config, nowMs);
+                        ages(), state.logStartOffset(), highWatermark, state.config(), nowMs);
         if (count == state.segments.size() && !roll()) {
             count--;
         }
@@ -73,7 +73,7 @@ final class LogTrim {
      */
     boolean rollIfOverdue(long nowMs) throws IOException {
         Segment active = state.active();
-        if (!state.config.hasCompactionDeadline() || active.sizeBytes() == 0) {
+        if (!state.config().hasCompactionDeadline() || active.sizeBytes() == 0) {
             return false;
         }
         // The clock also counts, since a timestamp may be missing or in the future.
@@ -81,7 +81,7 @@ final class LogTrim {
         if (active.firstTimestamp() >= 0) {
             sinceMs = Math.min(sinceMs, active.firstTimestamp());
         }
-        return nowMs - sinceMs > state.config.compaction().lagMaxMs() && roll();
+        return nowMs - sinceMs > state.config().compaction().lagMaxMs() && roll();
     }
 
     private List<SegmentAge> ages() throws IOException {
@@ -89,7 +89,7 @@ final class LogTrim {
         for (int i = 0; i < state.segments.size(); i++) {
             Segment segment = state.segments.get(i);
             boolean isActive = segment == state.active();
-            long end = isActive ? state.endOffset : state.segments.get(i + 1).baseOffset();
+            long end = isActive ? state.endOffset() : state.segments.get(i + 1).baseOffset();
             long newestMs = segment.sizeBytes() == 0 ? 0 : segment.newestMs();
             ages.add(new SegmentAge(end, segment.sizeBytes(), newestMs));
         }
@@ -116,17 +116,19 @@ final class LogTrim {
         if (expiredUpToOffset == 0 || state.hasUnfinishedChange()) {
             return;
         }
-        long bound = Math.min(Math.min(startOffset, state.logStartOffset), expiredUpToOffset);
+        long bound = Math.min(Math.min(startOffset, state.logStartOffset()), expiredUpToOffset);
         expiredUpToOffset =
-                bound == Math.min(expiredUpToOffset, state.logStartOffset) ? 0 : expiredUpToOffset;
+                bound == Math.min(expiredUpToOffset, state.logStartOffset())
+                        ? 0
+                        : expiredUpToOffset;
         int before = state.segments.size();
         while (state.segments.size() > 1 && state.segments.get(1).baseOffset() <= bound) {
             Segment oldest = state.segments.removeFirst();
             state.unsyncedSealed.remove(oldest);
-            retired.add(oldest, state.config.fileDeleteDelayMs(), expiredMs);
+            retired.add(oldest, state.config().fileDeleteDelayMs(), expiredMs);
         }
         if (state.segments.size() < before) {
-            state.isDirectoryDirty = true;
+            state.markDirectoryDirty();
             retired.deleteDue(expiredMs);
             long firstOffset = state.segments.getFirst().baseOffset();
             int generation = state.generation.get();

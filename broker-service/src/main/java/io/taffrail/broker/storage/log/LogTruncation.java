@@ -2,7 +2,6 @@ package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
@@ -38,25 +37,25 @@ final class LogTruncation {
 
     /** Implements {@link PartitionLog#truncateTo}. */
     void truncateTo(long offset, long nowMs) throws IOException {
-        if (offset >= state.endOffset) {
+        if (offset >= state.endOffset()) {
             // Drop epochs in which this replica led without writing a record. The leader does not
             // know them, so the logs would never be found to match.
-            state.epochs = state.epochs.truncatedTo(state.endOffset);
+            state.truncateEpochsTo(state.endOffset());
             return;
         }
-        state.isTouched = true;
-        long target = Math.max(offset, state.logStartOffset);
+        state.touch();
+        long target = Math.max(offset, state.logStartOffset());
         Segment last = segmentBefore(target);
         Boundary boundary = boundaryBefore(last, target);
-        if (boundary.offset() < state.logStartOffset) {
+        if (boundary.offset() < state.logStartOffset()) {
             // The log starts inside that batch, and its start never moves back.
-            truncateFullyAndStartAt(state.logStartOffset, nowMs);
+            truncateFullyAndStartAt(state.logStartOffset(), nowMs);
             return;
         }
         sync.beforeTruncation();
         // No lower: after a crash, damage beyond the recovery point is treated as a torn write.
-        beforeTruncation.lowerRecoveryPoint(Math.min(state.syncedOffset, boundary.offset()));
-        state.compacted = state.compacted.truncatedTo(boundary.offset());
+        beforeTruncation.lowerRecoveryPoint(Math.min(state.syncedOffset(), boundary.offset()));
+        state.limitCompactedTo(boundary.offset());
         while (state.active() != last) {
             retireLast(nowMs);
         }
@@ -77,18 +76,15 @@ final class LogTruncation {
      * removed too.
      */
     private void dropDamaged(long baseOffset, long offset, long nowMs) throws IOException {
-        if (baseOffset > state.logStartOffset && baseOffset < offset) {
-            truncateTo(Math.min(baseOffset, state.endOffset - 1), nowMs);
+        if (baseOffset > state.logStartOffset() && baseOffset < offset) {
+            truncateTo(Math.min(baseOffset, state.endOffset() - 1), nowMs);
         } else {
-            truncateFullyAndStartAt(state.logStartOffset, nowMs);
+            truncateFullyAndStartAt(state.logStartOffset(), nowMs);
         }
     }
 
     private void endAt(long offset) {
-        state.generation.incrementAndGet();
-        state.endOffset = offset;
-        state.epochs = state.epochs.truncatedTo(offset);
-        state.abortedCheck.truncateTo(offset);
+        state.truncateTo(offset);
         sync.onTruncated(offset);
     }
 
@@ -113,7 +109,8 @@ final class LogTruncation {
 
     /** Whether a truncation would reach damage first, and drop the records from there on. */
     boolean isDamagedBefore(long offset) throws IOException {
-        return offset < state.endOffset && boundaryBefore(segmentBefore(offset), offset).isDamage();
+        return offset < state.endOffset()
+                && boundaryBefore(segmentBefore(offset), offset).isDamage();
     }
 
     private Segment segmentBefore(long offset) {
@@ -130,19 +127,14 @@ final class LogTruncation {
         beforeTruncation.lowerRecoveryPoint(0);
         var fresh = new Segment(state.disk, state.directory, offset, 0, false, false);
         // Any other name may be taken, or would split an old segment after a crash.
-        if (offset > state.endOffset) {
+        if (offset > state.endOffset()) {
             fresh.create();
         }
-        state.compacted = state.compacted.truncatedTo(0);
+        state.limitCompactedTo(0);
         while (!state.segments.isEmpty()) {
             retireLast(nowMs);
         }
-        state.unsyncedSealed.clear();
-        state.segments.add(fresh);
-        state.logStartOffset = offset;
-        state.epochs = LeaderEpochs.EMPTY;
-        state.abortedCheck.truncateTo(0);
-        state.producers.clear();
+        state.restartWith(fresh);
         endAt(offset);
         state.finishWith(() -> {
             // Snapshots before the new start would describe the producers of the old log.
@@ -155,10 +147,10 @@ final class LogTruncation {
     AppendResult appendAcrossStart(
             Appender appender, long firstOffset, ByteBuffer batches, long nowMs)
             throws IOException {
-        long startOffset = state.logStartOffset;
+        long startOffset = state.logStartOffset();
         truncateFullyAndStartAt(firstOffset, nowMs);
         AppendResult result = appender.appendAsFollower(batches, nowMs);
-        if (state.endOffset < startOffset) {
+        if (state.endOffset() < startOffset) {
             truncateFullyAndStartAt(startOffset, nowMs);
         }
         state.startAt(startOffset);
@@ -169,7 +161,7 @@ final class LogTruncation {
         Segment last = state.segments.remove(state.segments.size() - 1);
         // Its file may be gone before the next sync, which would take that for a failed disk.
         state.unsyncedSealed.remove(last);
-        retired.add(last, state.config.fileDeleteDelayMs(), nowMs);
+        retired.add(last, state.config().fileDeleteDelayMs(), nowMs);
     }
 
     /**
@@ -179,8 +171,8 @@ final class LogTruncation {
     private void afterTruncation() throws IOException {
         state.active().file().sync();
         state.disk.syncDirectory(state.directory);
-        state.deleteSnapshotsOutside(0, state.endOffset);
+        state.deleteSnapshotsOutside(0, state.endOffset());
         new ProducerRecovery(state).rebuild();
-        state.isDirectoryDirty = true;
+        state.markDirectoryDirty();
     }
 }

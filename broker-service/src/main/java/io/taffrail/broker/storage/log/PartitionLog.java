@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.producer.ActiveProducer;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.segment.RetiredSegments;
+import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
@@ -96,12 +97,12 @@ public final class PartitionLog {
      * acknowledgements do not wait for a sync.
      */
     public long durableOffset() {
-        return state.config.isSyncedBeforeAck() ? view.syncedOffset() : view.endOffset();
+        return state.config().isSyncedBeforeAck() ? view.syncedOffset() : view.endOffset();
     }
 
     /** The log start offset that survives a power loss, whatever {@code flush.messages} is. */
     public long syncedStartOffset() {
-        return state.syncedStartOffset;
+        return state.syncedStartOffset();
     }
 
     public Path directory() {
@@ -119,7 +120,7 @@ public final class PartitionLog {
     }
 
     public LogConfig config() {
-        return state.config;
+        return state.config();
     }
 
     public void configure(LogConfig config) {
@@ -140,7 +141,7 @@ public final class PartitionLog {
         if (failure == null) {
             try {
                 state.finishChange();
-                state.isTouched = true;
+                state.touch();
                 AppendResult[] results = appender.append(requests, leaderEpoch, nowMs);
 
                 publish();
@@ -174,7 +175,7 @@ public final class PartitionLog {
         if (failure == null) {
             try {
                 state.finishChange();
-                state.isTouched = true;
+                state.touch();
                 long firstOffset = appender.firstOffsetAcrossStart(batches);
                 AppendResult result =
                         firstOffset < 0
@@ -196,7 +197,7 @@ public final class PartitionLog {
 
     /** Starts a leader epoch at the log end offset, whether or not a record is written in it. */
     public void beginEpoch(int leaderEpoch) {
-        state.epochs = state.epochs.with(leaderEpoch, state.endOffset);
+        state.addEpoch(leaderEpoch, state.endOffset());
         publish();
     }
 
@@ -227,7 +228,7 @@ public final class PartitionLog {
 
     public void completeSync(SyncTask task) {
         sync.complete(task);
-        attempt(() -> trim.dropExpired(state.syncedStartOffset));
+        attempt(() -> trim.dropExpired(state.syncedStartOffset()));
         publish();
     }
 
@@ -235,7 +236,7 @@ public final class PartitionLog {
     public void abandonSync(SyncTask task) {
         sync.abandon(task);
         // Even the reserve is used up, so only this can free space to store the new start offset.
-        attempt(() -> trim.dropExpired(state.logStartOffset));
+        attempt(() -> trim.dropExpired(state.logStartOffset()));
         publish();
     }
 
@@ -296,7 +297,7 @@ public final class PartitionLog {
 
     /** Drops every record; the next one gets the offset. */
     public void truncateFullyAndStartAt(long offset, long nowMs) throws IOException {
-        state.isTouched = true;
+        state.touch();
         change(() -> truncation.truncateFullyAndStartAt(offset, nowMs));
     }
 
@@ -321,9 +322,9 @@ public final class PartitionLog {
         guarded(() -> {
             finishChange();
             if (trim.retain(highWatermark, nowMs)) {
-                state.isTouched = true;
+                state.touch();
                 try {
-                    trim.dropExpired(state.syncedStartOffset);
+                    trim.dropExpired(state.syncedStartOffset());
                 } finally {
                     publish();
                 }
@@ -340,7 +341,7 @@ public final class PartitionLog {
             trim.tidy(producerExpirationMs, nowMs);
             finishChange();
             if (trim.rollIfOverdue(nowMs)) {
-                state.isTouched = true;
+                state.touch();
                 publish();
             }
         });
@@ -390,10 +391,10 @@ public final class PartitionLog {
     public void close() throws IOException {
         if (failure == null) {
             try {
-                guarded(() -> LogClose.prepare(state, sync, recoveryReport.wasClean()));
+                guarded(this::prepareToClose);
             } catch (DiskFullException e) {
                 try {
-                    LogClose.syncRecords(state);
+                    syncRecords();
                 } catch (IOException unsynced) {
                     fail(unsynced);
                 }
@@ -403,6 +404,49 @@ public final class PartitionLog {
             publish();
         }
         closeFiles();
+    }
+
+    /** Writes what the next start needs to skip recovery. */
+    private void prepareToClose() throws IOException {
+        state.finishChange();
+        long wrongFromOffset = state.abortedCheck().wrongFromOffset();
+        if (wrongFromOffset < state.endOffset()) {
+            // Not earlier: readers search the index without a lock.
+            new ProducerRecovery(state).rebuild(wrongFromOffset);
+            state.touch();
+        }
+        if (recoveryReport.wasClean() && !state.isTouched() && !sync.isDirty()) {
+            return;
+        }
+        state.active().seal();
+        state.unsyncedSealed.add(state.active());
+        state.deleteSnapshotsOutside(state.logStartOffset(), state.endOffset());
+        state.writeSnapshot();
+        state.markDirectoryDirty();
+        state.touch();
+        SyncTask task = sync.begin();
+        if (task == null) {
+            throw new IllegalStateException(
+                    "closing " + state.directory + " while it is being synced");
+        }
+        try {
+            task.run();
+        } catch (DiskFullException e) {
+            sync.abandon(task);
+            throw e;
+        }
+        sync.complete(task);
+    }
+
+    /**
+     * Call after {@link #prepareToClose} has failed on a full disk. The journal cannot sync the
+     * files once they are closed.
+     */
+    private void syncRecords() throws IOException {
+        for (Segment segment : state.unsyncedSealed) {
+            segment.settle();
+        }
+        state.active().settle();
     }
 
     /** Stops new syncs and cancels background work, so that another thread can delete the log. */

@@ -100,13 +100,13 @@ final class ProducerCheck {
             case Verdict.InOrder() -> null;
             case Verdict.BeginsTransaction() -> begin(request.origin());
             case Verdict.Duplicate(long first, long last) ->
-                    new Appended(first, last, logAppendTimeOf(first), state.logStartOffset, true);
+                    new Appended(first, last, logAppendTimeOf(first), state.logStartOffset(), true);
             case Verdict.OldDuplicate(long before) ->
                     new Appended(
                             Appended.FORGOTTEN,
                             before - 1,
                             BatchHeader.NO_TIMESTAMP,
-                            state.logStartOffset,
+                            state.logStartOffset(),
                             true);
             case Verdict.Invalid(Rejection wrong) -> new Rejected(wrong);
         };
@@ -130,7 +130,7 @@ final class ProducerCheck {
         if (!header.isLogAppendTime()) {
             return BatchHeader.NO_TIMESTAMP;
         }
-        if (offset >= state.endOffset) {
+        if (offset >= state.endOffset()) {
             // The first attempt is part of the same write.
             return header.maxTimestamp();
         }
@@ -195,7 +195,7 @@ final class ProducerCheck {
                             Appended.FORGOTTEN,
                             nextOffset - 1,
                             BatchHeader.NO_TIMESTAMP,
-                            state.logStartOffset,
+                            state.logStartOffset(),
                             true);
             case OF_OLD_EPOCH ->
                     new Rejected(

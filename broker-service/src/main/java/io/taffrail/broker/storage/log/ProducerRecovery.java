@@ -47,7 +47,7 @@ final class ProducerRecovery {
      * @return the offset from which batches were read
      */
     long rebuild(long unsureFromOffset) throws IOException {
-        long snapshotOffsetMax = state.endOffset;
+        long snapshotOffsetMax = state.endOffset();
         for (Segment segment : state.segments) {
             if (segment.baseOffset() >= unsureFromOffset) {
                 snapshotOffsetMax = Math.min(snapshotOffsetMax, segment.baseOffset());
@@ -71,7 +71,7 @@ final class ProducerRecovery {
                 return from;
             } catch (DamagedLogException damage) {
                 hasFoundDamage = true;
-                if (!restore(snapshots.subSet(replayedUpTo, false, state.endOffset, true))) {
+                if (!restore(snapshots.subSet(replayedUpTo, false, state.endOffset(), true))) {
                     throw damage;
                 }
             }
@@ -119,7 +119,7 @@ final class ProducerRecovery {
         for (ProducerEntry entry : state.producers.entries()) {
             if (entry.txnFirstOffset() >= 0) {
                 open.put(entry.producerId(), entry);
-                from = Math.min(from, Math.max(entry.txnFirstOffset(), state.logStartOffset));
+                from = Math.min(from, Math.max(entry.txnFirstOffset(), state.logStartOffset()));
             }
         }
         for (int i = 0; i < state.segments.size() && !open.isEmpty(); i++) {
@@ -157,7 +157,7 @@ final class ProducerRecovery {
 
     private long endOffsetOf(int slot) {
         return slot + 1 == state.segments.size()
-                ? state.endOffset
+                ? state.endOffset()
                 : state.segments.get(slot + 1).baseOffset();
     }
 
@@ -195,7 +195,8 @@ final class ProducerRecovery {
             if (header.baseOffset() < from || !header.hasProducerId()) {
                 continue;
             }
-            if (!header.isControl() && header.baseOffset() < state.compacted.endedBeforeOffset()) {
+            if (!header.isControl()
+                    && header.baseOffset() < state.compacted().endedBeforeOffset()) {
                 // Only completed transactions are compacted, and the marker may have been removed.
                 state.producers.updateEnded(header, appendMs);
             } else {
@@ -225,6 +226,6 @@ final class ProducerRecovery {
 
     private void add(Segment segment, AbortedTransaction aborted) throws IOException {
         segment.abortedOrNew(false).append(aborted);
-        state.hasAborted = true;
+        state.markAborted();
     }
 }

@@ -97,11 +97,11 @@ public final class RewritePlan {
         }
         boolean isClean =
                 !state.mayBeCompacted()
-                        || closed.get(count - 1).endOffset() <= state.compacted.cleanOffset();
+                        || closed.get(count - 1).endOffset() <= state.compacted().cleanOffset();
         fromOffset = isClean ? damage.offset() : 0;
         var parts = new ArrayList<Inspection>();
         for (ClosedSegment each : closed.subList(0, count)) {
-            if (each.endOffset() > Math.max(fromOffset, state.logStartOffset)) {
+            if (each.endOffset() > Math.max(fromOffset, state.logStartOffset())) {
                 boolean keepsOwnStart = isClean && each.baseOffset() == damage.segmentBaseOffset();
                 parts.addFirst(keepsOwnStart ? damage : Inspection.of(each.baseOffset()));
             }

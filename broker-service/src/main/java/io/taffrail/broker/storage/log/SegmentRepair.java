@@ -45,7 +45,7 @@ final class SegmentRepair {
         }
         // Segments that were removed or truncated by hand leave no damaged byte behind.
         long wantedEnd = Math.min(upToOffset, endOffsetOf(segment));
-        boolean isShort = verifier.offset() < wantedEnd && state.logStartOffset < wantedEnd;
+        boolean isShort = verifier.offset() < wantedEnd && state.logStartOffset() < wantedEnd;
         return at.found(
                 verifier.position(), verifier.offset(), isShort ? Finding.DAMAGE : Finding.END);
     }
@@ -53,7 +53,7 @@ final class SegmentRepair {
     private long endOffsetOf(Segment segment) {
         int after = state.segments.indexOf(segment) + 1;
         return after == state.segments.size()
-                ? state.endOffset
+                ? state.endOffset()
                 : state.segments.get(after).baseOffset();
     }
 
@@ -97,7 +97,8 @@ final class SegmentRepair {
                 header.magic() == BatchHeader.MAGIC
                         && header.baseOffset() == at.offset()
                         && header.partitionLeaderEpoch()
-                                == state.epochs.epochOf(Math.max(at.offset(), state.logStartOffset))
+                                == state.epochs()
+                                        .epochOf(Math.max(at.offset(), state.logStartOffset()))
                         && sizeBytes >= BatchHeader.SIZE_BYTES
                         && sizeBytes <= batches.remaining()
                         && at.position() + sizeBytes <= segment.sizeBytes()

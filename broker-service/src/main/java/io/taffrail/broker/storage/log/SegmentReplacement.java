@@ -56,8 +56,8 @@ final class SegmentReplacement {
         var left = new ArrayDeque<>(old);
         state.segments.subList(slot, slot + old.size()).clear();
         state.segments.add(slot, segment);
-        state.isDirectoryDirty = true;
-        state.isTouched = true;
+        state.markDirectoryDirty();
+        state.touch();
         try {
             state.finishWith(() -> finishSwap(left, segment, nowMs));
         } catch (DiskFullException e) {
@@ -70,7 +70,7 @@ final class SegmentReplacement {
         state.disk.syncDirectory(state.directory);
         while (!old.isEmpty()) {
             Segment each = old.remove();
-            retired.add(each, state.config.fileDeleteDelayMs(), nowMs);
+            retired.add(each, state.config().fileDeleteDelayMs(), nowMs);
             if (each.baseOffset() > segment.baseOffset()) {
                 // No segment begins there any more.
                 state.disk.delete(each.pathOf(LogFiles.SNAPSHOT));
@@ -78,7 +78,7 @@ final class SegmentReplacement {
         }
         state.disk.syncDirectory(state.directory);
         segment.renameToRegularNames();
-        state.isDirectoryDirty = true;
+        state.markDirectoryDirty();
     }
 
     /** Completes a replacement that a crash interrupted. Call before listing the segments. */

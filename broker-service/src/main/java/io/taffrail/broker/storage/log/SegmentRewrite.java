@@ -2,7 +2,6 @@ package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.compact.NewSegment;
-import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
 import io.taffrail.protocol.records.BatchHeader;
@@ -61,7 +60,7 @@ public final class SegmentRewrite {
                         state.directory,
                         damaged.baseOffset(),
                         NewSegment.OF_REPAIR,
-                        state.config.indexIntervalBytes(),
+                        state.config().indexIntervalBytes(),
                         ByteBuffer.allocate(BUFFER_BYTES));
     }
 
@@ -100,7 +99,7 @@ public final class SegmentRewrite {
 
     /** The next offset to fetch from the other replica. */
     public long nextOffset() {
-        return Math.max(nextOffset, state.logStartOffset);
+        return Math.max(nextOffset, state.logStartOffset());
     }
 
     public boolean isComplete() {
@@ -140,7 +139,7 @@ public final class SegmentRewrite {
         }
         if (RewritePlan.hasLostRecords(header) && !state.mayBeCompacted()) {
             // The next attempt is planned for a compacted log.
-            state.compacted = Compacted.IN_PART;
+            state.markCompactedInPart();
             return false;
         }
         boolean isGap = GapBatch.isGap(header);
@@ -148,7 +147,7 @@ public final class SegmentRewrite {
                 (first >= nextOffset || isGap && next > nextOffset)
                         && (next <= endOffset || isGap)
                         && header.partitionLeaderEpoch()
-                                == state.epochs.epochOf(Math.max(first, state.logStartOffset));
+                                == state.epochs().epochOf(Math.max(first, state.logStartOffset()));
         if (!isFit) {
             return false;
         }
@@ -165,8 +164,8 @@ public final class SegmentRewrite {
     /** Writes gap batches for offsets at which the other replica has no records. */
     private void leaveGap(long upToOffset) throws IOException {
         while (nextOffset < upToOffset) {
-            int epoch = state.epochs.epochOf(nextOffset());
-            long epochEnd = state.epochs.endOffsetFor(epoch, state.endOffset).endOffset();
+            int epoch = state.epochs().epochOf(nextOffset());
+            long epochEnd = state.epochs().endOffsetFor(epoch, state.endOffset()).endOffset();
             long end = epochEnd <= nextOffset ? upToOffset : Math.min(upToOffset, epochEnd);
             ByteBuffer gap = GapBatch.of(nextOffset, end - 1, epoch, BatchHeader.NO_TIMESTAMP);
             target.add(ExpiryMark.putIf(ExpiryMark.isOn(header), gap));

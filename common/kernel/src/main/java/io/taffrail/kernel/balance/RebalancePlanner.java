@@ -249,8 +249,7 @@ public final class RebalancePlanner {
                                 .orElse(first);
                 if (first.leaders - best.leaders > 1) {
                     Collections.swap(item.hosts, 0, item.hosts.indexOf(best));
-                    first.leaders--;
-                    best.leaders++;
+                    first.passLeadershipTo(best);
                     hasChanged = true;
                 }
             }

@@ -35,6 +35,11 @@ final class ReplicaLayout {
             this.use = use;
             this.freeBytes = freeBytes;
         }
+
+        void passLeadershipTo(Host other) {
+            leaders--;
+            other.leaders++;
+        }
     }
 
     /** A partition and its planned replicas. */

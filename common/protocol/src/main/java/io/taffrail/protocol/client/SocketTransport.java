@@ -11,6 +11,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.taffrail.kernel.runtime.TimedExecutor;
+import io.taffrail.protocol.client.NodeConnection.PendingNodeRequest;
 import io.taffrail.protocol.security.PeerSecurity;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.Encryption;

@@ -1,7 +1,8 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.MemberCommits.Request;
+import io.taffrail.gateway.consume.MemberPartitions.Lease;
+import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls.Committed;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.consume.Lease.Mark;
+import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import io.taffrail.gateway.consume.PullRejectedException.Reason;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.consume.MemberPartitions.Lease;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.OnReset;

@@ -2,6 +2,7 @@ package io.taffrail.gateway.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.consume.MemberPartitions.Lease;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.MemoryGroups;

@@ -8,7 +8,7 @@ public abstract class WaitingWrite {
     private final long untilNs;
 
     /** The number of failed transactions that included this write. */
-    int failedTransactions;
+    private int failedTransactions;
 
     /**
      * @param untilNs the deadline, in monotonic time
@@ -29,5 +29,10 @@ public abstract class WaitingWrite {
 
     public final long untilNs() {
         return untilNs;
+    }
+
+    /** Returns the number of failures so far. */
+    int countFailedTransaction() {
+        return ++failedTransactions;
     }
 }

@@ -77,7 +77,8 @@ final class WaitingWriteQueue<W extends WaitingWrite> {
         // Iterate in reverse, so that the writes keep their order at the front of the queue.
         for (W write : group.reversed()) {
             boolean isConcerned = !isLoss && concerned.contains(write);
-            boolean isLostTooOften = isLoss && ++write.failedTransactions > FAILED_TRANSACTIONS_MAX;
+            boolean isLostTooOften =
+                    isLoss && write.countFailedTransaction() > FAILED_TRANSACTIONS_MAX;
             if (isLostTooOften || isConcerned && isCertain) {
                 rejected.add(write);
             } else {

@@ -99,7 +99,7 @@ final class Columns {
                         .map(Map.Entry::getKey)
                         .toList();
         Field inside = candidates.size() == 1 ? whole.add(candidates.getFirst()) : null;
-        (inside == null ? whole : inside).column = keyColumn;
+        (inside == null ? whole : inside).readFrom(keyColumn);
         return whole;
     }
 
@@ -123,7 +123,7 @@ final class Columns {
                     "has a duplicate name %s in columns %d and %d. Rename or remove one of them."
                             .formatted(show(name), field.column + 1, index + 1));
         }
-        field.column = index;
+        field.readFrom(index);
         // A cell that may be text is no evidence of the decimal mark.
         Set<Kind> kinds = field.type.kinds();
         if (!kinds.contains(Kind.TEXT)

@@ -84,4 +84,8 @@ final class Field {
         return (column != NO_COLUMN && !children.isEmpty())
                 || children.values().stream().anyMatch(Field::hasOverlap);
     }
+
+    void readFrom(int index) {
+        column = index;
+    }
 }

@@ -143,9 +143,9 @@ public final class NewestRecords {
                         case null -> {
                             return "time";
                         }
-                        case Read.Failure failure -> part.problem = failure.why().message();
+                        case Read.Failure failure -> part.fail(failure.why().message());
                         case Read.CaughtUp _ ->
-                                part.problem = "no record can be read at offset " + part.toOffset;
+                                part.fail("no record can be read at offset " + part.toOffset);
                         case Read.Records read -> {
                             bytesLeft -= read.fetched().batches().remaining();
                             take(part, read);
@@ -164,16 +164,14 @@ public final class NewestRecords {
                     if (record.offset() < endOffset && records < recordsMax) {
                         visitor.visit(part.partition.partition(), record);
                         records++;
-                        part.records++;
-                        part.withoutKey += record.hasKey() ? 0 : 1;
-                        part.toOffset = record.offset() + 1;
+                        part.add(record.offset(), record.hasKey());
                     }
                 });
                 if (records < recordsMax) {
-                    part.toOffset = Math.min(endOffset, chunk.nextOffset());
+                    part.advanceTo(Math.min(endOffset, chunk.nextOffset()));
                 }
             } catch (CorruptBatchException e) {
-                part.problem = String.valueOf(e.getMessage());
+                part.fail(String.valueOf(e.getMessage()));
             }
         }
 

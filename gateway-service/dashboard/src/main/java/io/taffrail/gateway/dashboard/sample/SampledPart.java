@@ -62,4 +62,18 @@ final class SampledPart {
                 withoutKey,
                 problem);
     }
+
+    void fail(String why) {
+        problem = why;
+    }
+
+    void add(long offset, boolean hasKey) {
+        records++;
+        withoutKey += hasKey ? 0 : 1;
+        toOffset = offset + 1;
+    }
+
+    void advanceTo(long offset) {
+        toOffset = offset;
+    }
 }

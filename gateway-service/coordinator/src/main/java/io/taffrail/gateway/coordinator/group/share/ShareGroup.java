@@ -110,4 +110,12 @@ public final class ShareGroup implements GroupMembership {
         turn.write(new ShareEntry.Topics(id, null));
         turn.write(new ShareEntry.Epoch(id, null));
     }
+
+    void setEpoch(int next) {
+        epoch = next;
+    }
+
+    void setTopics(List<Topic> next) {
+        topics = next;
+    }
 }

@@ -277,13 +277,13 @@ public final class ShareProtocol {
         ShareGroup known = find(entry.groupId());
         switch (entry) {
             case ShareEntry.Epoch(String id, Integer epoch) when epoch != null ->
-                    getOrCreate(id).epoch = epoch;
+                    getOrCreate(id).setEpoch(epoch);
             case ShareEntry.Joined(String id, String memberId, Member member) when member != null ->
                     getOrCreate(id).members.put(memberId, member);
             case ShareEntry.Topics(String id, List<Topic> topics) when topics != null ->
-                    getOrCreate(id).topics = topics;
+                    getOrCreate(id).setTopics(topics);
             case ShareEntry.Joined left when known != null -> known.members.remove(left.memberId());
-            case ShareEntry.Topics _ when known != null -> known.topics = List.of();
+            case ShareEntry.Topics _ when known != null -> known.setTopics(List.of());
             case ShareEntry.Epoch _ when known != null -> {
                 groups.getOrCreate(known.id).membership(null);
                 groups.removeIfUnused(known.id);
