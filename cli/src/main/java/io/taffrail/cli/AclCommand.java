@@ -1,5 +1,7 @@
 package io.taffrail.cli;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.access.AclPreset;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
@@ -308,25 +310,20 @@ final class AclCommand {
     }
 
     private static void print(Output as, Collection<AclBinding> acls, Planned planned) {
-        if (as.isJson()) {
-            Output.jsonLines(
-                    System.out, acls.stream().map(AclCommand::json).map(planned::json).toList());
-            return;
-        }
-        Output.table(
-                System.out,
-                List.of("USER", "MAY", "OPERATION", "RESOURCE", "FROM"),
-                acls.stream()
-                        .map(acl ->
-                                List.of(
-                                        acl.entry().principal().replaceFirst("^User:", ""),
+        as.list(
+                acls,
+                each -> planned.json(json(each)),
+                List.of(
+                        column("USER", acl -> acl.entry().principal().replaceFirst("^User:", "")),
+                        column(
+                                "MAY",
+                                acl ->
                                         acl.entry().permissionType() == AclPermissionType.ALLOW
                                                 ? "yes"
-                                                : "no",
-                                        word(acl.entry().operation()),
-                                        resource(acl.pattern()),
-                                        acl.entry().host()))
-                        .toList());
+                                                : "no"),
+                        column("OPERATION", acl -> word(acl.entry().operation())),
+                        column("RESOURCE", acl -> resource(acl.pattern())),
+                        column("FROM", acl -> acl.entry().host())));
     }
 
     private static String resource(ResourcePattern pattern) {

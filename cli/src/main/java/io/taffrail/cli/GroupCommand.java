@@ -1,5 +1,7 @@
 package io.taffrail.cli;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
@@ -51,22 +53,14 @@ final class GroupCommand {
             admin.listGroups().all().get().stream()
                     .filter(group -> group.type().orElse(null) != GroupType.SHARE)
                     .forEach(group -> groups.put(group.groupId(), group));
-            if (as.isJson()) {
-                Output.jsonLines(
-                        System.out, groups.values().stream().map(GroupCommand::json).toList());
-                return 0;
-            }
-            Output.table(
-                    System.out,
-                    List.of("GROUP", "STATE", "TYPE", "PROTOCOL"),
-                    groups.values().stream()
-                            .map(group ->
-                                    List.of(
-                                            group.groupId(),
-                                            state(group),
-                                            type(group),
-                                            group.protocol()))
-                            .toList());
+            as.list(
+                    groups.values(),
+                    GroupCommand::json,
+                    List.of(
+                            column("GROUP", group -> group.groupId()),
+                            column("STATE", group -> state(group)),
+                            column("TYPE", group -> type(group)),
+                            column("PROTOCOL", group -> group.protocol())));
         }
         return 0;
     }
@@ -108,7 +102,7 @@ final class GroupCommand {
                             readers.keySet(),
                             nowMs());
             if (as.isJson()) {
-                Output.json(System.out, json(group, readers, lags));
+                Output.json(json(group, readers, lags));
             } else {
                 print(group, readers, lags);
             }
@@ -126,7 +120,7 @@ final class GroupCommand {
         head.put("type", group.type());
         head.put("members", group.members().size());
         head.put("coordinator", group.coordinator().idString());
-        Output.lines(System.out, head);
+        Output.lines(head);
         List<List<String>> rows = new ArrayList<>();
         lags.forEach((partition, lag) -> {
             MemberDescription reader = readers.get(partition);
@@ -142,7 +136,6 @@ final class GroupCommand {
                             reader == null ? "-" : reader.host()));
         });
         Output.table(
-                System.out,
                 List.of("TOPIC", "PARTITION", "OFFSET", "END", "LAG", "SECONDS", "MEMBER", "HOST"),
                 rows);
     }
@@ -225,18 +218,14 @@ final class GroupCommand {
             }
             Consumer<String> report =
                     name -> {
-                        if (as.isJson()) {
-                            Output.json(
-                                    System.out,
-                                    planned.json(
-                                            Map.of(
-                                                    "group",
-                                                    name,
-                                                    dryRun ? "would_delete" : "deleted",
-                                                    true)));
-                        } else {
-                            System.out.println((dryRun ? "would delete " : "deleted ") + name);
-                        }
+                        as.print(
+                                planned.json(
+                                        Map.of(
+                                                "group",
+                                                name,
+                                                dryRun ? "would_delete" : "deleted",
+                                                true)),
+                                (dryRun ? "would delete " : "deleted ") + name);
                     };
             if (planned.confirm(new Plan("delete_group", targets).withEffects(() -> effects))) {
                 Futures.forEach(

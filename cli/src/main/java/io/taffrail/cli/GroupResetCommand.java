@@ -131,7 +131,6 @@ final class GroupResetCommand implements Callable<Integer> {
     private void show(List<ResetPlan.Move> moves) {
         if (as.isJson()) {
             Output.json(
-                    System.out,
                     planned.json(
                             Map.of(
                                     "executed",
@@ -142,7 +141,6 @@ final class GroupResetCommand implements Callable<Integer> {
         }
         List<List<String>> rows = moves.stream().map(GroupResetCommand::row).toList();
         Output.table(
-                System.out,
                 List.of("TOPIC", "PARTITION", "BEFORE", "AFTER", "START", "END", "LAG", "NOTE"),
                 rows);
         if (!execute) {

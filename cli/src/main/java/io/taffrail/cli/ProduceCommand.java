@@ -219,7 +219,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     private void reportDryRun(long count) {
         if (output.isJson()) {
-            Output.json(System.out, Map.of("topic", topic, "records", count, "dry_run", true));
+            Output.json(Map.of("topic", topic, "records", count, "dry_run", true));
         } else {
             System.err.printf("would append %d records to %s%n", count, topic);
         }
@@ -355,7 +355,6 @@ final class ProduceCommand implements Callable<Integer> {
         }
         if (output.isJson()) {
             Output.json(
-                    System.out,
                     Map.of(
                             "topic", metadata.topic(),
                             "partition", metadata.partition(),

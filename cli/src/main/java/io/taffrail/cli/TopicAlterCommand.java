@@ -1,5 +1,7 @@
 package io.taffrail.cli;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
@@ -191,20 +193,18 @@ final class TopicAlterCommand implements Callable<Integer> {
 
     private void show(List<Change> changes) {
         if (as.isJson()) {
-            Output.jsonLines(
-                    System.out, changes.stream().map(this::json).map(planned::json).toList());
+            Output.jsonLines(changes.stream().map(this::json).map(planned::json).toList());
             return;
         }
-        Output.table(
-                System.out,
-                List.of("SETTING", "BEFORE", "AFTER"),
-                changes.stream()
-                        .map(change ->
-                                List.of(
-                                        change.setting(),
-                                        change.before(),
-                                        Objects.requireNonNullElse(change.after(), "(default)")))
-                        .toList());
+        Output.tableOf(
+                changes,
+                List.of(
+                        column("SETTING", change -> change.setting()),
+                        column("BEFORE", change -> change.before()),
+                        column(
+                                "AFTER",
+                                change ->
+                                        Objects.requireNonNullElse(change.after(), "(default)"))));
         System.out.println((planned.isDryRun() ? "would alter " : "altered ") + topic);
     }
 

@@ -82,13 +82,9 @@ final class TopicCommand {
                     new LinkedHashSet<>(topics),
                     result.values()::get,
                     name -> {
-                        if (as.isJson()) {
-                            Output.json(
-                                    System.out,
-                                    Map.of("topic", name, dryRun ? "valid" : "created", true));
-                        } else {
-                            System.out.println((dryRun ? "would create " : "created ") + name);
-                        }
+                        as.print(
+                                Map.of("topic", name, dryRun ? "valid" : "created", true),
+                                (dryRun ? "would create " : "created ") + name);
                     });
         }
         return 0;
@@ -108,8 +104,7 @@ final class TopicCommand {
                     .forEach(topic -> names.add(topic.name()));
             names.sort(String::compareTo);
             if (as.isJson()) {
-                Output.jsonLines(
-                        System.out, names.stream().map(name -> Map.of("topic", name)).toList());
+                Output.jsonLines(names.stream().map(name -> Map.of("topic", name)).toList());
             } else {
                 names.forEach(System.out::println);
             }
@@ -134,18 +129,14 @@ final class TopicCommand {
             }
             Consumer<String> report =
                     name -> {
-                        if (as.isJson()) {
-                            Output.json(
-                                    System.out,
-                                    planned.json(
-                                            Map.of(
-                                                    "topic",
-                                                    name,
-                                                    dryRun ? "would_delete" : "deleted",
-                                                    true)));
-                        } else {
-                            System.out.println((dryRun ? "would delete " : "deleted ") + name);
-                        }
+                        as.print(
+                                planned.json(
+                                        Map.of(
+                                                "topic",
+                                                name,
+                                                dryRun ? "would_delete" : "deleted",
+                                                true)),
+                                (dryRun ? "would delete " : "deleted ") + name);
                     };
             var plan =
                     new Plan(

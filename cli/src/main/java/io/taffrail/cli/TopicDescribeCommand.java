@@ -85,7 +85,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
                             topic, starts, ends, overrides(config), compaction, compactionError);
         }
         if (as.isJson()) {
-            Output.json(System.out, json(described));
+            Output.json(json(described));
         } else {
             print(described);
         }
@@ -177,7 +177,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         if (!described.silence().isEmpty()) {
             head.put("compaction", "unknown. " + described.silence());
         }
-        Output.lines(System.out, head);
+        Output.lines(head);
         boolean isCompacted = !described.compaction().isEmpty();
         var header =
                 new ArrayList<>(List.of("PARTITION", "LEADER", "REPLICAS", "ISR", "START", "END"));
@@ -199,7 +199,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
             }
             rows.add(row);
         }
-        Output.table(System.out, header, rows);
+        Output.table(header, rows);
         described
                 .compaction()
                 .forEach((partition, compaction) -> {

@@ -51,9 +51,9 @@ final class TopicExportCommand implements Callable<Integer> {
         try (Admin admin = on.admin()) {
             Map<String, Object> file = Map.of("topics", definitions(admin));
             if (as.isJson()) {
-                Output.json(System.out, file);
+                Output.json(file);
             } else {
-                Output.file(System.out, file);
+                Output.file(file);
             }
         }
         return 0;

@@ -43,12 +43,12 @@ final class TopicImportCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         JsonNode done = gateway.send(planned, "PUT", "topic-definitions", content());
         if (as.isJson()) {
-            Output.jsonLines(System.out, json(done));
+            Output.jsonLines(json(done));
             return 0;
         }
         List<List<String>> rows = rows(done);
         if (!rows.isEmpty()) {
-            Output.table(System.out, List.of("TOPIC", "SETTING", "BEFORE", "AFTER"), rows);
+            Output.table(List.of("TOPIC", "SETTING", "BEFORE", "AFTER"), rows);
         }
         for (JsonNode topic : done.path("data")) {
             if (topic.path("may_delete_records").asBoolean(false)) {

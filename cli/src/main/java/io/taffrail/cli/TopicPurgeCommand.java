@@ -126,8 +126,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
 
     private void show(List<PurgePlan.Range> ranges) {
         if (as.isJson()) {
-            Output.jsonLines(
-                    System.out, ranges.stream().map(this::json).map(planned::json).toList());
+            Output.jsonLines(ranges.stream().map(this::json).map(planned::json).toList());
             return;
         }
         List<List<String>> rows =
@@ -142,8 +141,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
                                         .map(String::valueOf)
                                         .toList())
                         .toList();
-        Output.table(
-                System.out, List.of("PARTITION", "START", "NEW START", "END", "RECORDS"), rows);
+        Output.table(List.of("PARTITION", "START", "NEW START", "END", "RECORDS"), rows);
         long records = ranges.stream().mapToLong(PurgePlan.Range::records).sum();
         System.out.println(
                 (planned.isDryRun() ? "would delete " : "deleted ")

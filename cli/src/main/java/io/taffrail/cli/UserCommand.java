@@ -1,5 +1,7 @@
 package io.taffrail.cli;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
@@ -49,22 +51,12 @@ final class UserCommand {
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             var users = new TreeMap<>(admin.describeUserScramCredentials().all().get());
-            if (as.isJson()) {
-                Output.jsonLines(
-                        System.out,
-                        users.values().stream()
-                                .map(user ->
-                                        Map.of("user", user.name(), "mechanisms", mechanisms(user)))
-                                .toList());
-            } else {
-                Output.table(
-                        System.out,
-                        List.of("USER", "PASSWORD FOR"),
-                        users.values().stream()
-                                .map(user ->
-                                        List.of(user.name(), String.join(", ", mechanisms(user))))
-                                .toList());
-            }
+            as.list(
+                    users.values(),
+                    user -> Map.of("user", user.name(), "mechanisms", mechanisms(user)),
+                    List.of(
+                            column("USER", user -> user.name()),
+                            column("PASSWORD FOR", user -> String.join(", ", mechanisms(user)))));
         }
         return 0;
     }
@@ -255,12 +247,9 @@ final class UserCommand {
     }
 
     private static int report(Output as, Planned planned, String user, String result) {
-        if (as.isJson()) {
-            Output.json(
-                    System.out, planned.json(Map.of("user", user, "dry_run", planned.isDryRun())));
-        } else {
-            System.out.println(user + " " + result);
-        }
+        as.print(
+                planned.json(Map.of("user", user, "dry_run", planned.isDryRun())),
+                user + " " + result);
         return 0;
     }
 }

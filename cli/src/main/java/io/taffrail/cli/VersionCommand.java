@@ -26,11 +26,7 @@ final class VersionCommand implements Callable<Integer>, IVersionProvider {
 
     @Override
     public Integer call() throws IOException {
-        if (as.isJson()) {
-            Output.json(System.out, Map.of("version", version()));
-        } else {
-            System.out.println(getVersion()[0]);
-        }
+        as.print(Map.of("version", version()), getVersion()[0]);
         return 0;
     }
 

@@ -1,5 +1,7 @@
 package io.taffrail.cli.access;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
@@ -72,14 +74,14 @@ public final class ApiKeyCommand {
         if (as.isJson()) {
             Map<String, @Nullable Object> json = Listings.fields(key, FIELDS);
             json.put("key", key.get("key"));
-            Output.json(System.out, json);
+            Output.json(json);
         } else {
             var lines = new LinkedHashMap<String, String>();
             lines.put("id", Listings.cell(key, "id"));
             lines.put("user", Listings.cell(key, "user_name"));
             lines.put("expires", time(key, "expires_at"));
             lines.put("key", Listings.cell(key, "key"));
-            Output.lines(System.out, lines);
+            Output.lines(lines);
         }
         return 0;
     }
@@ -110,26 +112,17 @@ public final class ApiKeyCommand {
                 Listings.get(
                         on.gateway(),
                         "api-keys" + (user == null ? "" : "?user=" + GatewayClient.encoded(user)));
-        if (as.isJson()) {
-            Output.jsonLines(
-                    System.out, keys.stream().map(key -> Listings.fields(key, FIELDS)).toList());
-        } else {
-            Output.table(
-                    System.out,
-                    List.of("ID", "USER", "LABEL", "CREATED", "EXPIRES", "LAST USED"),
-                    keys.stream().map(ApiKeyCommand::row).toList());
-        }
+        as.list(
+                keys,
+                key -> Listings.fields(key, FIELDS),
+                List.of(
+                        column("ID", key -> Listings.cell(key, "id")),
+                        column("USER", key -> Listings.cell(key, "user_name")),
+                        column("LABEL", key -> Listings.cell(key, "label")),
+                        column("CREATED", key -> time(key, "created_at")),
+                        column("EXPIRES", key -> time(key, "expires_at")),
+                        column("LAST USED", key -> time(key, "last_used_at"))));
         return 0;
-    }
-
-    private static List<String> row(JsonNode key) {
-        return List.of(
-                Listings.cell(key, "id"),
-                Listings.cell(key, "user_name"),
-                Listings.cell(key, "label"),
-                time(key, "created_at"),
-                time(key, "expires_at"),
-                time(key, "last_used_at"));
     }
 
     private static String time(JsonNode key, String field) {
@@ -171,12 +164,9 @@ public final class ApiKeyCommand {
                     String id)
             throws InterruptedException {
         on.gateway().send(planned, "DELETE", "api-keys/" + GatewayClient.encoded(id), null);
-        if (as.isJson()) {
-            Output.json(System.out, planned.json(Map.of("id", id, "dry_run", planned.isDryRun())));
-        } else {
-            System.out.println(
-                    (planned.isDryRun() ? "would revoke" : "revoked") + " API key " + id);
-        }
+        as.print(
+                planned.json(Map.of("id", id, "dry_run", planned.isDryRun())),
+                (planned.isDryRun() ? "would revoke" : "revoked") + " API key " + id);
         return 0;
     }
 }

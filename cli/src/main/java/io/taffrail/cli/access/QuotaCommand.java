@@ -56,9 +56,7 @@ public final class QuotaCommand {
         List<JsonNode> entities = Listings.get(on.gateway(), "quotas");
         if (as.isJson()) {
             List<String> fields = List.of("user", "client_id", "ip", "quotas");
-            Output.jsonLines(
-                    System.out,
-                    entities.stream().map(each -> Listings.fields(each, fields)).toList());
+            Output.jsonLines(entities.stream().map(each -> Listings.fields(each, fields)).toList());
             return 0;
         }
         List<List<String>> rows = new ArrayList<>();
@@ -76,7 +74,7 @@ public final class QuotaCommand {
                                         .toPlainString()));
             }
         }
-        Output.table(System.out, List.of("USER", "CLIENT ID", "IP", "QUOTA", "VALUE"), rows);
+        Output.table(List.of("USER", "CLIENT ID", "IP", "QUOTA", "VALUE"), rows);
         return 0;
     }
 
@@ -165,7 +163,7 @@ public final class QuotaCommand {
         gateway.send(planned, "POST", "quotas:alter", change);
         if (as.isJson()) {
             change.put("dry_run", planned.isDryRun());
-            Output.json(System.out, planned.json(change));
+            Output.json(planned.json(change));
         } else {
             System.out.printf(
                     "%s %s for %s%n",

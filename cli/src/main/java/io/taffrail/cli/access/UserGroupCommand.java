@@ -1,5 +1,7 @@
 package io.taffrail.cli.access;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
@@ -27,28 +29,19 @@ public final class UserGroupCommand {
             mixinStandardHelpOptions = true)
     int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
         List<JsonNode> groups = Listings.get(on.gateway(), "user-groups");
-        if (as.isJson()) {
-            Output.jsonLines(
-                    System.out,
-                    groups.stream()
-                            .map(group -> Listings.fields(group, List.of("group_name", "members")))
-                            .toList());
-        } else {
-            Output.table(
-                    System.out,
-                    List.of("GROUP", "MEMBERS"),
-                    groups.stream().map(UserGroupCommand::row).toList());
-        }
+        as.list(
+                groups,
+                group -> Listings.fields(group, List.of("group_name", "members")),
+                List.of(
+                        column("GROUP", group -> Listings.cell(group, "group_name")),
+                        column(
+                                "MEMBERS",
+                                group ->
+                                        group.path("members")
+                                                .valueStream()
+                                                .map(member -> Listings.cell(member.asString("")))
+                                                .collect(Collectors.joining(", ")))));
         return 0;
-    }
-
-    private static List<String> row(JsonNode group) {
-        return List.of(
-                Listings.cell(group, "group_name"),
-                group.path("members")
-                        .valueStream()
-                        .map(member -> Listings.cell(member.asString("")))
-                        .collect(Collectors.joining(", ")));
     }
 
     @Command(
@@ -71,11 +64,9 @@ public final class UserGroupCommand {
         String cluster = gateway.clusterPath();
         for (String user : users) {
             gateway.send("PUT", cluster + "/" + path(group, user), null);
-            if (as.isJson()) {
-                Output.json(System.out, Map.of("group_name", name(group), "user_name", user));
-            } else {
-                System.out.println("added " + user + " to " + name(group));
-            }
+            as.print(
+                    Map.of("group_name", name(group), "user_name", user),
+                    "added " + user + " to " + name(group));
         }
         return 0;
     }
@@ -110,21 +101,10 @@ public final class UserGroupCommand {
                     String.valueOf(e.getMessage()).replace("force=true", "--force"));
         }
         boolean dryRun = planned.isDryRun();
-        if (as.isJson()) {
-            Output.json(
-                    System.out,
-                    planned.json(
-                            Map.of(
-                                    "group_name",
-                                    name(group),
-                                    "user_name",
-                                    user,
-                                    "dry_run",
-                                    dryRun)));
-        } else {
-            System.out.println(
-                    (dryRun ? "would remove " : "removed ") + user + " from " + name(group));
-        }
+        as.print(
+                planned.json(
+                        Map.of("group_name", name(group), "user_name", user, "dry_run", dryRun)),
+                (dryRun ? "would remove " : "removed ") + user + " from " + name(group));
         return 0;
     }
 

@@ -170,7 +170,7 @@ public final class BenchCommand implements Callable<Integer> {
             @Nullable Latencies latencies,
             int copies) {
         if (as.isJson()) {
-            Output.json(System.out, json(produced, consumed, latencies, copies));
+            Output.json(json(produced, consumed, latencies, copies));
             return;
         }
         System.out.printf(

@@ -127,7 +127,6 @@ public final class ClusterCommand {
         cluster.start(cluster.nodes(), as.isJson() ? System.err::println : System.out::println);
         if (as.isJson()) {
             Output.json(
-                    System.out,
                     Map.of(
                             "http", "http://127.0.0.1:" + cluster.layout().httpPort(),
                             "brokers", cluster.layout().bootstrapServers(),
@@ -168,9 +167,9 @@ public final class ClusterCommand {
                             each.residentMb() + " MB"));
         }
         if (as.isJson()) {
-            Output.jsonLines(System.out, lines);
+            Output.jsonLines(lines);
         } else {
-            Output.table(System.out, List.of("NODE", "STATE", "PID", "ADDRESS", "MEMORY"), rows);
+            Output.table(List.of("NODE", "STATE", "PID", "ADDRESS", "MEMORY"), rows);
         }
         return isAllRunning ? 0 : 1;
     }

@@ -1,5 +1,7 @@
 package io.taffrail.cli.connector;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.Shell;
@@ -38,7 +40,7 @@ public final class ConnectorCommand {
             if (as.isJson()) {
                 Map<String, @Nullable Object> json = each.json();
                 json.put("topics", topics);
-                Output.json(System.out, json);
+                Output.json(json);
             }
             rows.add(
                     List.of(
@@ -49,7 +51,7 @@ public final class ConnectorCommand {
                             topics.isEmpty() ? "-" : String.join(", ", topics)));
         }
         if (!as.isJson()) {
-            Output.table(System.out, List.of("NAME", "TYPE", "STATE", "TASKS", "TOPICS"), rows);
+            Output.table(List.of("NAME", "TYPE", "STATE", "TASKS", "TOPICS"), rows);
         }
         List<String> failed =
                 found.stream()
@@ -77,24 +79,17 @@ public final class ConnectorCommand {
                     boolean hasAll)
             throws InterruptedException {
         List<Plugin> plugins = InstalledPlugins.of(connect, hasAll).plugins();
-        if (as.isJson()) {
-            Output.jsonLines(
-                    System.out,
-                    plugins.stream()
-                            .map(each ->
-                                    Map.of(
-                                            "class", each.name(),
-                                            "type", each.type(),
-                                            "version", each.version()))
-                            .toList());
-            return 0;
-        }
-        Output.table(
-                System.out,
-                List.of("CLASS", "TYPE", "VERSION"),
-                plugins.stream()
-                        .map(each -> List.of(each.name(), each.type(), each.version()))
-                        .toList());
+        as.list(
+                plugins,
+                each ->
+                        Map.of(
+                                "class", each.name(),
+                                "type", each.type(),
+                                "version", each.version()),
+                List.of(
+                        column("CLASS", each -> each.name()),
+                        column("TYPE", each -> each.type()),
+                        column("VERSION", each -> each.version())));
         return 0;
     }
 
@@ -180,16 +175,13 @@ public final class ConnectorCommand {
             if (!dryRun) {
                 connect.send(change.method(), Connectors.path(name) + change.path(), null);
             }
-            if (as.isJson()) {
-                var json = new LinkedHashMap<String, Object>();
-                json.put("connector", name);
-                json.put("change", change.planned());
-                json.put("dry_run", dryRun);
-                Output.json(System.out, planned.json(json));
-            } else {
-                System.out.println(
-                        (dryRun ? "would " + change.planned() : change.done()) + " " + name);
-            }
+            var json = new LinkedHashMap<String, Object>();
+            json.put("connector", name);
+            json.put("change", change.planned());
+            json.put("dry_run", dryRun);
+            as.print(
+                    planned.json(json),
+                    (dryRun ? "would " + change.planned() : change.done()) + " " + name);
         }
         return 0;
     }

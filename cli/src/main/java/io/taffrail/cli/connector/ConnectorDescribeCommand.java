@@ -1,5 +1,7 @@
 package io.taffrail.cli.connector;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.connector.ConnectorStatus.Part;
 import io.taffrail.plan.ConnectorSecrets;
@@ -44,7 +46,7 @@ final class ConnectorDescribeCommand implements Callable<Integer> {
         config.replaceAll(secrets::mask);
         status = status.withTraces(trace -> secrets.maskText(trace, stored));
         if (as.isJson()) {
-            Output.json(System.out, json(status, topics, config));
+            Output.json(json(status, topics, config));
         } else {
             print(status, topics, config);
         }
@@ -57,7 +59,7 @@ final class ConnectorDescribeCommand implements Callable<Integer> {
         head.put("type", status.type());
         head.put("state", status.connector().state() + " on " + status.connector().worker());
         head.put("topics", topics.isEmpty() ? "-" : String.join(", ", topics));
-        Output.lines(System.out, head);
+        Output.lines(head);
         for (Part failed : status.failed()) {
             System.out.println();
             System.out.println(failed.name() + " has failed:");
@@ -65,23 +67,18 @@ final class ConnectorDescribeCommand implements Callable<Integer> {
             lines.forEach(line -> System.out.println("  " + line));
         }
         System.out.println();
-        Output.table(
-                System.out,
-                List.of("TASK", "STATE", "WORKER"),
-                status.tasks().stream()
-                        .map(task ->
-                                List.of(
-                                        task.name().substring("task ".length()),
-                                        task.state(),
-                                        task.worker()))
-                        .toList());
+        Output.tableOf(
+                status.tasks(),
+                List.of(
+                        column("TASK", task -> task.name().substring("task ".length())),
+                        column("STATE", task -> task.state()),
+                        column("WORKER", task -> task.worker())));
         System.out.println();
-        Output.table(
-                System.out,
-                List.of("SETTING", "VALUE"),
-                config.entrySet().stream()
-                        .map(each -> List.of(each.getKey(), each.getValue()))
-                        .toList());
+        Output.tableOf(
+                config.entrySet(),
+                List.of(
+                        column("SETTING", each -> each.getKey()),
+                        column("VALUE", each -> each.getValue())));
     }
 
     private static Map<String, @Nullable Object> json(

@@ -1,5 +1,7 @@
 package io.taffrail.cli.connector;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
@@ -123,13 +125,13 @@ final class CreateCommand implements Callable<Integer> {
             json.put("connector", connector);
             json.put("errors", errors);
             json.put("dry_run", planned.isDryRun());
-            Output.json(System.out, json);
+            Output.json(json);
             return;
         }
         List<List<String>> rows = new ArrayList<>();
         errors.forEach((setting, reasons) ->
                 reasons.forEach(reason -> rows.add(List.of(setting, reason))));
-        Output.table(System.out, List.of("SETTING", "ERROR"), rows);
+        Output.table(List.of("SETTING", "ERROR"), rows);
         System.out.println(
                 "The configuration of " + connector + " is invalid. Correct these settings.");
     }
@@ -160,7 +162,7 @@ final class CreateCommand implements Callable<Integer> {
             json.put("new", isNew);
             json.put("changes", changes.stream().map(CreateCommand::json).toList());
             json.put("dry_run", planned.isDryRun());
-            Output.json(System.out, planned.json(json));
+            Output.json(planned.json(json));
             return;
         }
         if (changes.isEmpty()) {
@@ -168,16 +170,16 @@ final class CreateCommand implements Callable<Integer> {
             return;
         }
         if (!isNew) {
-            Output.table(
-                    System.out,
-                    List.of("SETTING", "BEFORE", "AFTER"),
-                    changes.stream()
-                            .map(each ->
-                                    List.of(
-                                            each.setting(),
-                                            Objects.requireNonNullElse(each.before(), "-"),
-                                            Objects.requireNonNullElse(each.after(), "-")))
-                            .toList());
+            Output.tableOf(
+                    changes,
+                    List.of(
+                            column("SETTING", each -> each.setting()),
+                            column(
+                                    "BEFORE",
+                                    each -> Objects.requireNonNullElse(each.before(), "-")),
+                            column(
+                                    "AFTER",
+                                    each -> Objects.requireNonNullElse(each.after(), "-"))));
         }
         String done = isNew ? "created " : "changed ";
         String intended = isNew ? "would create " : "would change ";

@@ -52,7 +52,7 @@ final class RestartCommand implements Callable<Integer> {
             json.put("connector", name);
             json.put("restarted", chosen);
             json.put("dry_run", planned.isDryRun());
-            Output.json(System.out, planned.json(json));
+            Output.json(planned.json(json));
         } else if (chosen.isEmpty()) {
             System.out.println(name + " has no failures to restart");
         } else {

@@ -94,7 +94,7 @@ public final class DoctorCommand implements Callable<Integer> {
             line.put("outcome", finding.outcome().name().toLowerCase(java.util.Locale.ROOT));
             line.put("text", finding.text());
             line.put("remedy", finding.remedy());
-            Output.json(System.out, line);
+            Output.json(line);
         } else {
             System.out.printf(
                     "%s %s: %s%n", finding.outcome().sign(), finding.step(), finding.text());

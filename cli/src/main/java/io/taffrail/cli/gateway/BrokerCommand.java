@@ -36,11 +36,10 @@ public final class BrokerCommand {
                 .properties()
                 .forEach(each -> brokers.add(broker(each.getKey(), each.getValue())));
         if (as.isJson()) {
-            Output.jsonLines(System.out, brokers);
+            Output.jsonLines(brokers);
             return 0;
         }
         Output.table(
-                System.out,
                 List.of("BROKER", "STATE", "KAFKA", "RACK", "LEADS", "REPLICAS", "DISK"),
                 brokers.stream().map(BrokerCommand::row).toList());
         return 0;
@@ -99,19 +98,15 @@ public final class BrokerCommand {
         JsonNode now = dryRun ? before : gateway.get(path);
         int ledBefore = before.path("leaders_count").asInt(0);
         int ledNow = now.path("leaders_count").asInt(0);
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, Object>();
-            json.put("broker", id);
-            json.put("draining", now.path("is_draining").asBoolean(false));
-            json.put("drained", now.path("is_drained").asBoolean(false));
-            json.put("leaders_before", ledBefore);
-            json.put("leaders", ledNow);
-            json.put("replicas", now.path("replicas_count").asInt(0));
-            json.put("dry_run", dryRun);
-            Output.json(System.out, planned.json(json));
-        } else {
-            System.out.println(sentence(id, end, dryRun, ledBefore, ledNow));
-        }
+        var json = new LinkedHashMap<String, Object>();
+        json.put("broker", id);
+        json.put("draining", now.path("is_draining").asBoolean(false));
+        json.put("drained", now.path("is_drained").asBoolean(false));
+        json.put("leaders_before", ledBefore);
+        json.put("leaders", ledNow);
+        json.put("replicas", now.path("replicas_count").asInt(0));
+        json.put("dry_run", dryRun);
+        as.print(planned.json(json), sentence(id, end, dryRun, ledBefore, ledNow));
         return 0;
     }
 

@@ -121,7 +121,7 @@ public final class EventsCommand implements Callable<Integer> {
                 List.of("type", "kind", "subject", "who", "why", "before", "after", "text")) {
             line.put(name, event.get(name));
         }
-        Output.json(System.out, line);
+        Output.json(line);
     }
 
     private static long index(JsonNode event) {

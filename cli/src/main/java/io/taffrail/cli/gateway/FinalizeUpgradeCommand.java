@@ -68,22 +68,16 @@ public final class FinalizeUpgradeCommand implements Callable<Integer> {
                                         new UpdateFeaturesOptions().validateOnly(!isApplied))
                                 .all());
             }
-            if (as.isJson()) {
-                Output.json(
-                        System.out,
-                        planned.json(
-                                Map.of("before", before, "after", after, "dry_run", !isApplied)));
-            } else {
-                System.out.println(
-                        after > before
-                                ? "%s %s from level %d to %d"
-                                        .formatted(
-                                                isApplied ? "raised" : "would raise",
-                                                FEATURE,
-                                                before,
-                                                after)
-                                : "%s is already at level %d".formatted(FEATURE, before));
-            }
+            as.print(
+                    planned.json(Map.of("before", before, "after", after, "dry_run", !isApplied)),
+                    after > before
+                            ? "%s %s from level %d to %d"
+                                    .formatted(
+                                            isApplied ? "raised" : "would raise",
+                                            FEATURE,
+                                            before,
+                                            after)
+                            : "%s is already at level %d".formatted(FEATURE, before));
         }
         return 0;
     }

@@ -50,7 +50,7 @@ public final class HealthCommand implements Callable<Integer> {
                 json.put("survives_node_loss", tolerance.path("survives_node_loss"));
                 json.put("risks", tolerance.path("risks"));
             }
-            Output.json(System.out, json);
+            Output.json(json);
         } else {
             System.out.println(level + ": " + String.join("; ", sentences));
             System.out.println(

@@ -35,12 +35,11 @@ public final class InfoCommand implements Callable<Integer> {
         head.put("partitions", overview.path("counts").path("partitions").asInt(0));
         if (as.isJson()) {
             head.put("nodes", nodes);
-            Output.json(System.out, head);
+            Output.json(head);
             return 0;
         }
-        Output.lines(System.out, head);
+        Output.lines(head);
         Output.table(
-                System.out,
                 List.of("ROLE", "ID", "STATE", "KAFKA", "HTTP"),
                 nodes.stream()
                         .map(node ->

@@ -67,13 +67,10 @@ public final class InviteCommand implements Callable<Integer> {
         String invitation =
                 String.join(
                         ":", key.path("id").asString(), fingerprint, key.path("key").asString());
-        if (as.isJson()) {
-            Output.json(System.out, Map.of("invitation", invitation, "expires_at", end.toString()));
-        } else {
-            System.out.printf(
-                    "Run this on the new machine before %s, with an address of the same node:%n  taffrail up --join %s --invitation %s%n",
-                    end, gateway.url(), invitation);
-        }
+        as.print(
+                Map.of("invitation", invitation, "expires_at", end.toString()),
+                "Run this on the new machine before %s, with an address of the same node:%n  taffrail up --join %s --invitation %s"
+                        .formatted(end, gateway.url(), invitation));
         return 0;
     }
 }

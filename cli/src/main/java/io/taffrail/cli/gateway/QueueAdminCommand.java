@@ -73,7 +73,7 @@ public final class QueueAdminCommand {
         List<JsonNode> queues =
                 on.gateway().send("GET", path, null).path("queues").valueStream().toList();
         if (as.isJson()) {
-            Output.jsonLines(System.out, queues);
+            Output.jsonLines(queues);
         } else {
             table(queues, "topic", "group", "paused");
         }
@@ -87,7 +87,7 @@ public final class QueueAdminCommand {
     int describe(@Mixin Target target) throws InterruptedException {
         JsonNode queue = target.describe();
         if (target.as.isJson()) {
-            Output.json(System.out, queue);
+            Output.json(queue);
             return 0;
         }
         var lines = new LinkedHashMap<String, String>();
@@ -96,7 +96,7 @@ public final class QueueAdminCommand {
                     .filter(each -> each.getValue().isValueNode())
                     .forEach(each -> lines.put(each.getKey(), text(each.getValue())));
         }
-        Output.lines(System.out, lines);
+        Output.lines(lines);
         List<JsonNode> partitions = queue.path("partitions").valueStream().toList();
         table(partitions, "partition", "start_offset");
         for (JsonNode each : partitions) {
@@ -225,10 +225,10 @@ public final class QueueAdminCommand {
             var json = new LinkedHashMap<String, @Nullable Object>(totals);
             json.put("remaining", remaining);
             json.put("deleted_records", deleted);
-            Output.json(System.out, json);
+            Output.json(json);
             return 0;
         }
-        Output.lines(System.out, totals);
+        Output.lines(totals);
         System.out.println(
                 "remaining: "
                         + (remaining == null
@@ -270,7 +270,7 @@ public final class QueueAdminCommand {
             if (planned.isDryRun()) {
                 json.put("changes", changes);
             }
-            Output.json(System.out, planned.json(json));
+            Output.json(planned.json(json));
             return 0;
         }
         System.out.printf(
@@ -288,7 +288,6 @@ public final class QueueAdminCommand {
         List<String> fields = new ArrayList<>(List.of(firstFields));
         fields.addAll(COUNTS);
         Output.table(
-                System.out,
                 fields.stream()
                         .map(each -> each.replace('_', ' ').toUpperCase(Locale.ROOT))
                         .toList(),

@@ -1,5 +1,7 @@
 package io.taffrail.cli.gateway;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
@@ -51,25 +53,21 @@ public final class QuorumCommand {
             mixinStandardHelpOptions = true)
     int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
         List<JsonNode> voters = voters(on.gateway());
-        if (as.isJson()) {
-            Output.jsonLines(System.out, voters);
-        } else {
-            Output.table(
-                    System.out,
-                    List.of("CONTROLLER", "ROLE", "ADDRESS", "LAG"),
-                    voters.stream()
-                            .map(each ->
-                                    List.of(
-                                            each.path("controller_id").asString(),
-                                            each.path("is_leader").asBoolean()
-                                                    ? "leader"
-                                                    : "follower",
-                                            address(each),
-                                            each.hasNonNull("lag")
-                                                    ? each.path("lag").asString()
-                                                    : "unknown"))
-                            .toList());
-        }
+        as.list(
+                voters,
+                each -> each,
+                List.of(
+                        column("CONTROLLER", each -> each.path("controller_id").asString()),
+                        column(
+                                "ROLE",
+                                each -> each.path("is_leader").asBoolean() ? "leader" : "follower"),
+                        column("ADDRESS", each -> address(each)),
+                        column(
+                                "LAG",
+                                each ->
+                                        each.hasNonNull("lag")
+                                                ? each.path("lag").asString()
+                                                : "unknown")));
         return 0;
     }
 
@@ -84,7 +82,8 @@ public final class QuorumCommand {
             throws InterruptedException {
         Peer added = Peer.parse(peer);
         add(on.gateway(), added, false);
-        return report(as, Map.of("added", added.id), "controller " + added.id + " is a voter");
+        as.print(Map.of("added", added.id), "controller " + added.id + " is a voter");
+        return 0;
     }
 
     @Command(
@@ -99,10 +98,10 @@ public final class QuorumCommand {
             @Parameters(paramLabel = "ID", description = "The controller id.") int id)
             throws InterruptedException {
         on.gateway().send(planned, "DELETE", "quorum/voters/" + id, null);
-        return report(
-                as,
+        as.print(
                 planned.json(Map.of("removed", id, "dry_run", planned.isDryRun())),
                 (planned.isDryRun() ? "would remove" : "removed") + " controller " + id);
+        return 0;
     }
 
     @Command(
@@ -146,11 +145,11 @@ public final class QuorumCommand {
         if (isApplied) {
             gateway.send("DELETE", gateway.clusterPath() + "/quorum/voters/" + id, null);
         }
-        return report(
-                as,
+        as.print(
                 planned.json(Map.of("removed", id, "added", added.id, "dry_run", !isApplied)),
                 "%s controller %d with controller %d"
                         .formatted(isApplied ? "replaced" : "would replace", id, added.id));
+        return 0;
     }
 
     /** Adding a voter again changes nothing, so that an interrupted command can be repeated. */
@@ -183,14 +182,5 @@ public final class QuorumCommand {
 
     private static String address(JsonNode voter) {
         return Objects.requireNonNullElse(InfoCommand.address(voter), "-");
-    }
-
-    private static int report(Output as, Object json, String text) {
-        if (as.isJson()) {
-            Output.json(System.out, json);
-        } else {
-            System.out.println(text);
-        }
-        return 0;
     }
 }

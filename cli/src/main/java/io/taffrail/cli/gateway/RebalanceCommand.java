@@ -2,7 +2,6 @@ package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
-import io.taffrail.cli.command.Output;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -77,16 +76,13 @@ public final class RebalanceCommand implements Callable<Integer> {
             gateway.send(moves.planned, "DELETE", "rebalance", null);
         }
         JsonNode progress = gateway.get(gateway.clusterPath() + "/rebalance");
-        if (moves.as.isJson()) {
-            Output.json(System.out, progress);
-        } else {
-            System.out.println(
-                    isStatus
-                            ? ReplicaMoves.describe(progress)
-                            : moves.planned.isDryRun()
-                                    ? "would cancel the rebalance"
-                                    : "cancelled the rebalance");
-        }
+        moves.as.print(
+                progress,
+                isStatus
+                        ? ReplicaMoves.describe(progress)
+                        : moves.planned.isDryRun()
+                                ? "would cancel the rebalance"
+                                : "cancelled the rebalance");
         return 0;
     }
 }

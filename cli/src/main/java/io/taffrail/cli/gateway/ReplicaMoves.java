@@ -117,7 +117,7 @@ final class ReplicaMoves {
                 (gateways.isEmpty() ? gateway : gateways.getFirst())
                         .send(planned, "POST", path, body);
         if (as.isJson()) {
-            Output.json(System.out, plan);
+            Output.json(plan);
         } else {
             print(plan);
         }
@@ -259,7 +259,6 @@ final class ReplicaMoves {
             System.out.println("no replicas need to move");
         } else {
             Output.table(
-                    System.out,
                     List.of("BROKER", "REPLICAS", "LEADERS", "DATA"),
                     plan.path("brokers")
                             .valueStream()

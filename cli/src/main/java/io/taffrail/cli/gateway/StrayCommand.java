@@ -1,5 +1,7 @@
 package io.taffrail.cli.gateway;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
@@ -27,14 +29,22 @@ public final class StrayCommand {
         GatewayClient gateway = on.gateway();
         JsonNode list = gateway.send("GET", gateway.clusterPath() + "/stray-logs", null);
         List<JsonNode> logs = list.path("data").valueStream().toList();
-        if (as.isJson()) {
-            Output.jsonLines(System.out, logs.stream().map(StrayCommand::json).toList());
-        } else {
-            Output.table(
-                    System.out,
-                    List.of("BROKER", "PATH", "PARTITION", "FIRST OFFSET", "SIZE"),
-                    logs.stream().map(StrayCommand::row).toList());
-        }
+        as.list(
+                logs,
+                StrayCommand::json,
+                List.of(
+                        column("BROKER", log -> text(log, "broker_id")),
+                        column("PATH", log -> text(log, "path")),
+                        column(
+                                "PARTITION",
+                                log ->
+                                        log.hasNonNull("topic_name")
+                                                ? text(log, "topic_name")
+                                                        + "-"
+                                                        + text(log, "partition_id")
+                                                : "-"),
+                        column("FIRST OFFSET", log -> text(log, "first_offset")),
+                        column("SIZE", log -> size(log))));
         JsonNode unavailable = list.path("unavailable_broker_ids");
         if (!unavailable.isEmpty()) {
             throw new CommandFailure(
@@ -101,26 +111,27 @@ public final class StrayCommand {
                     created == 1 ? "partition" : "partitions");
         }
         for (JsonNode log : adoption.path("data")) {
-            if (as.isJson()) {
-                var json = new LinkedHashMap<String, Object>();
-                json.put("broker", log.path("broker_id"));
-                json.put("path", log.path("path"));
-                json.put("topic", name);
-                json.put("partition", log.path("partition_id"));
-                json.put("end_offset", log.path("log_end_offset"));
-                json.put("topic_created", created > 0);
-                json.put("dry_run", dryRun);
-                Output.json(System.out, planned.json(json));
-            } else {
-                System.out.printf(
-                        "%s %s on broker %s as %s-%s%s%n",
-                        dryRun ? "would adopt" : "adopted",
-                        text(log, "path"),
-                        text(log, "broker_id"),
-                        name,
-                        text(log, "partition_id"),
-                        dryRun ? "" : ", which ends at offset " + text(log, "log_end_offset"));
-            }
+            var json = new LinkedHashMap<String, Object>();
+            json.put("broker", log.path("broker_id"));
+            json.put("path", log.path("path"));
+            json.put("topic", name);
+            json.put("partition", log.path("partition_id"));
+            json.put("end_offset", log.path("log_end_offset"));
+            json.put("topic_created", created > 0);
+            json.put("dry_run", dryRun);
+            as.print(
+                    planned.json(json),
+                    "%s %s on broker %s as %s-%s%s"
+                            .formatted(
+                                    dryRun ? "would adopt" : "adopted",
+                                    text(log, "path"),
+                                    text(log, "broker_id"),
+                                    name,
+                                    text(log, "partition_id"),
+                                    dryRun
+                                            ? ""
+                                            : ", which ends at offset "
+                                                    + text(log, "log_end_offset")));
         }
         return 0;
     }
@@ -153,7 +164,7 @@ public final class StrayCommand {
         if (as.isJson()) {
             Map<String, Object> json = json(log);
             json.put("dry_run", dryRun);
-            Output.json(System.out, planned.json(json));
+            Output.json(planned.json(json));
         } else {
             System.out.printf(
                     "%s %s on broker %d (%s)%n",
@@ -171,17 +182,6 @@ public final class StrayCommand {
         json.put("first_offset", log.path("first_offset"));
         json.put("size_bytes", log.path("size_bytes"));
         return json;
-    }
-
-    private static List<String> row(JsonNode log) {
-        return List.of(
-                text(log, "broker_id"),
-                text(log, "path"),
-                log.hasNonNull("topic_name")
-                        ? text(log, "topic_name") + "-" + text(log, "partition_id")
-                        : "-",
-                text(log, "first_offset"),
-                size(log));
     }
 
     private static String size(JsonNode log) {

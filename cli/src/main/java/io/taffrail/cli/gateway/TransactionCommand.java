@@ -1,5 +1,7 @@
 package io.taffrail.cli.gateway;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
@@ -77,22 +79,15 @@ public final class TransactionCommand {
         gateway.get(gateway.clusterPath() + "/transactions" + text(query))
                 .path("data")
                 .forEach(found::add);
-        if (as.isJson()) {
-            Output.jsonLines(System.out, found.stream().map(TransactionCommand::json).toList());
-            return 0;
-        }
-        Output.table(
-                System.out,
-                List.of("ID", "STATE", "AGE", "PRODUCER", "PARTITIONS"),
-                found.stream()
-                        .map(each ->
-                                List.of(
-                                        each.path("transactional_id").asString(""),
-                                        state(each),
-                                        age(each),
-                                        each.path("producer_id").asString("-"),
-                                        orDash(each.path("partitions_count"))))
-                        .toList());
+        as.list(
+                found,
+                TransactionCommand::json,
+                List.of(
+                        column("ID", each -> each.path("transactional_id").asString("")),
+                        column("STATE", each -> state(each)),
+                        column("AGE", each -> age(each)),
+                        column("PRODUCER", each -> each.path("producer_id").asString("-")),
+                        column("PARTITIONS", each -> orDash(each.path("partitions_count")))));
         return 0;
     }
 
@@ -159,24 +154,20 @@ public final class TransactionCommand {
                                 + "/partitions/-/transactions")
                 .path("data")
                 .forEach(found::add);
-        if (as.isJson()) {
-            Output.jsonLines(System.out, found.stream().map(TransactionCommand::openJson).toList());
-            return 0;
-        }
-        Output.table(
-                System.out,
-                List.of("PARTITION", "START", "LAST RECORD", "PRODUCER", "ID"),
-                found.stream()
-                        .map(each ->
-                                List.of(
-                                        each.path("partition_id").asString(""),
-                                        each.path("start_offset").asString(""),
-                                        each.path("last_record_at").asString(""),
-                                        each.path("producer_id").asString(""),
+        as.list(
+                found,
+                TransactionCommand::openJson,
+                List.of(
+                        column("PARTITION", each -> each.path("partition_id").asString("")),
+                        column("START", each -> each.path("start_offset").asString("")),
+                        column("LAST RECORD", each -> each.path("last_record_at").asString("")),
+                        column("PRODUCER", each -> each.path("producer_id").asString("")),
+                        column(
+                                "ID",
+                                each ->
                                         each.path("is_hanging").asBoolean(false)
                                                 ? "none (hanging)"
-                                                : orDash(each.path("transactional_id"))))
-                        .toList());
+                                                : orDash(each.path("transactional_id")))));
         return 0;
     }
 
@@ -208,7 +199,7 @@ public final class TransactionCommand {
         if (as.isJson()) {
             Map<String, @Nullable Object> json = json(found);
             json.put("partitions", partitions);
-            Output.json(System.out, json);
+            Output.json(json);
             return 0;
         }
         var head = new LinkedHashMap<String, Object>();
@@ -222,18 +213,14 @@ public final class TransactionCommand {
         head.put("age", age(found));
         head.put(
                 "timeout", Duration.ofMillis(found.path("timeout_ms").asLong(0)).toSeconds() + "s");
-        Output.lines(System.out, head);
-        Output.table(
-                System.out,
-                List.of("TOPIC", "PARTITION", "START", "HELD BACK"),
-                partitions.stream()
-                        .map(each ->
-                                List.of(
-                                        each.path("topic_name").asString(""),
-                                        each.path("partition_id").asString(""),
-                                        orDash(each.path("start_offset")),
-                                        orDash(each.path("records_held_back"))))
-                        .toList());
+        Output.lines(head);
+        Output.tableOf(
+                partitions,
+                List.of(
+                        column("TOPIC", each -> each.path("topic_name").asString("")),
+                        column("PARTITION", each -> each.path("partition_id").asString("")),
+                        column("START", each -> orDash(each.path("start_offset"))),
+                        column("HELD BACK", each -> orDash(each.path("records_held_back")))));
         return 0;
     }
 
@@ -299,17 +286,13 @@ public final class TransactionCommand {
                                         producer)
                         : "transactions/" + GatewayClient.encoded(String.valueOf(id)),
                 null);
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, @Nullable Object>();
-            json.put("id", id);
-            json.put("topic", topic);
-            json.put("partition", partition);
-            json.put("producer_id", producer);
-            json.put("dry_run", dryRun);
-            Output.json(System.out, planned.json(json));
-        } else {
-            System.out.println((dryRun ? "would abort " : "aborted ") + what);
-        }
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        json.put("id", id);
+        json.put("topic", topic);
+        json.put("partition", partition);
+        json.put("producer_id", producer);
+        json.put("dry_run", dryRun);
+        as.print(planned.json(json), (dryRun ? "would abort " : "aborted ") + what);
         return 0;
     }
 }

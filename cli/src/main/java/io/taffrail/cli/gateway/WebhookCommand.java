@@ -216,7 +216,7 @@ public final class WebhookCommand {
             } else if (response.has("secret")) {
                 json.put("secret", response.get("secret"));
             }
-            Output.json(System.out, planned.json(json));
+            Output.json(planned.json(json));
             return 0;
         }
         System.out.printf(
@@ -236,7 +236,7 @@ public final class WebhookCommand {
     /** JSON output has only the first object, which contains the others. */
     private static void print(Output as, JsonNode... objects) {
         if (as.isJson()) {
-            Output.json(System.out, objects[0]);
+            Output.json(objects[0]);
             return;
         }
         var lines = new LinkedHashMap<String, String>();
@@ -244,7 +244,7 @@ public final class WebhookCommand {
                 .flatMap(JsonNode::propertyStream)
                 .filter(each -> each.getValue().isValueNode())
                 .forEach(each -> lines.putIfAbsent(each.getKey(), text(each.getValue())));
-        Output.lines(System.out, lines);
+        Output.lines(lines);
     }
 
     /**
@@ -252,11 +252,10 @@ public final class WebhookCommand {
      */
     private static void table(Output as, JsonNode rows, String... columns) {
         if (as.isJson()) {
-            Output.jsonLines(System.out, rows.valueStream().toList());
+            Output.jsonLines(rows.valueStream().toList());
             return;
         }
         Output.table(
-                System.out,
                 Stream.of(columns)
                         .map(each ->
                                 each.replaceFirst(".*/", "")

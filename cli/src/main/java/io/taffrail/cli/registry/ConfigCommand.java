@@ -89,7 +89,7 @@ final class ConfigCommand implements Callable<Integer> {
             json.put("compatibility", after);
             json.put("before", before);
             json.put("dry_run", planned.isDryRun());
-            Output.json(System.out, planned.json(json));
+            Output.json(planned.json(json));
         } else {
             String of = subject == null ? "default" : subject;
             System.out.println(of + ": " + (wanted == null ? before : change(before, after)));

@@ -70,20 +70,17 @@ final class DeleteCommand implements Callable<Integer> {
                                     + " remain readable");
         }
 
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, Object>();
-            json.put("subject", subject);
-            json.put("versions", versions);
-            json.put("ids", ids);
-            json.put("permanent", permanent);
-            json.put("dry_run", planned.isDryRun());
-            Output.json(System.out, planned.json(json));
-        } else {
-            System.out.println(
-                    (planned.isDryRun() ? "would delete " : "deleted ")
-                            + what
-                            + (permanent ? " permanently" : ""));
-        }
+        var json = new LinkedHashMap<String, Object>();
+        json.put("subject", subject);
+        json.put("versions", versions);
+        json.put("ids", ids);
+        json.put("permanent", permanent);
+        json.put("dry_run", planned.isDryRun());
+        as.print(
+                planned.json(json),
+                (planned.isDryRun() ? "would delete " : "deleted ")
+                        + what
+                        + (permanent ? " permanently" : ""));
         return 0;
     }
 

@@ -45,18 +45,14 @@ final class GetCommand implements Callable<Integer> {
         JsonNode schema =
                 id == null ? registry.version(String.valueOf(subject), version) : registry.byId(id);
         String text = schema.path("schema").asString("");
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, @Nullable Object>();
-            json.put("subject", schema.get("subject"));
-            json.put("version", schema.get("version"));
-            json.put("id", id == null ? schema.get("id") : id);
-            json.put("type", RegistryClient.type(schema));
-            json.put("references", schema.path("references"));
-            json.put("schema", text);
-            Output.json(System.out, json);
-        } else {
-            System.out.println(SchemaText.readable(text));
-        }
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        json.put("subject", schema.get("subject"));
+        json.put("version", schema.get("version"));
+        json.put("id", id == null ? schema.get("id") : id);
+        json.put("type", RegistryClient.type(schema));
+        json.put("references", schema.path("references"));
+        json.put("schema", text);
+        as.print(json, SchemaText.readable(text));
         return 0;
     }
 }

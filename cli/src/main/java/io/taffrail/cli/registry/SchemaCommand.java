@@ -43,12 +43,11 @@ public final class SchemaCommand {
         GatewayClient gateway = on.gateway();
         List<JsonNode> subjects = new RegistryClient(gateway).subjects(deleted);
         if (as.isJson()) {
-            Output.jsonLines(System.out, subjects.stream().map(SchemaCommand::json).toList());
+            Output.jsonLines(subjects.stream().map(SchemaCommand::json).toList());
             return 0;
         }
         List<String> header = List.of("SUBJECT", "VERSION", "ID", "TYPE", "COMPATIBILITY");
         Output.table(
-                System.out,
                 deleted ? with(header, "STATE") : header,
                 subjects.stream()
                         .map(each -> deleted ? with(row(each), state(each)) : row(each))
@@ -97,11 +96,7 @@ public final class SchemaCommand {
         GatewayClient gateway = on.gateway();
         SchemaCheckResult result =
                 SchemaCheckResult.of(new RegistryClient(gateway), given.subject(), given.read());
-        if (as.isJson()) {
-            Output.json(System.out, result.json());
-        } else {
-            System.out.println(result.isAccepted() ? accepted(result) : result.rejection());
-        }
+        as.print(result.json(), result.isAccepted() ? accepted(result) : result.rejection());
         return result.isAccepted() ? 0 : 1;
     }
 
@@ -151,7 +146,7 @@ public final class SchemaCommand {
             json.put("type", schema.get("schemaType"));
             json.put("new", result.known().isEmpty());
             json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            Output.json(json);
         } else if (registered == null) {
             System.out.println("would register a new version of " + given.subject());
         } else if (result.known().isPresent()) {
@@ -192,7 +187,7 @@ public final class SchemaCommand {
                                 + "/schema-suggestion"
                                 + query);
         if (as.isJson()) {
-            Output.json(System.out, found);
+            Output.json(found);
             return 0;
         }
         System.out.println(SchemaText.readable(found.path("schema").asString("")));

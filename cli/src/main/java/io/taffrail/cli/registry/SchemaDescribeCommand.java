@@ -57,14 +57,11 @@ final class SchemaDescribeCommand implements Callable<Integer> {
             json.put("references", shown.path("references"));
             json.put("used_by", users);
             json.put("schema", text);
-            Output.json(System.out, json);
+            Output.json(json);
             return 0;
         }
-        Output.lines(
-                System.out,
-                Map.of("compatibility", level + (isOwn ? "" : " (the registry's default)")));
+        Output.lines(Map.of("compatibility", level + (isOwn ? "" : " (the registry's default)")));
         Output.table(
-                System.out,
                 List.of("VERSION", "ID", "TYPE", "REGISTERED"),
                 versions.stream().map(SchemaDescribeCommand::row).toList());
         System.out.println();
@@ -72,7 +69,7 @@ final class SchemaDescribeCommand implements Callable<Integer> {
         head.put("version", shown.path("version").asString(""));
         head.put("refers to", orDash(references));
         head.put("used by", orDash(users));
-        Output.lines(System.out, head);
+        Output.lines(head);
         System.out.println(SchemaText.readable(text));
         return 0;
     }

@@ -107,7 +107,6 @@ public final class SecureCommand implements Callable<Integer> {
         }
         if (as.isJson()) {
             Output.json(
-                    System.out,
                     Map.of(
                             "user", admin,
                             "password", password,
@@ -127,13 +126,10 @@ public final class SecureCommand implements Callable<Integer> {
         if (!dryRun) {
             directory.renew(names);
         }
-        if (as.isJson()) {
-            Output.json(System.out, Map.of("names", names, "dry_run", dryRun));
-        } else {
-            System.out.printf(
-                    "%s the certificate for %s%n",
-                    dryRun ? "would renew" : "renewed", String.join(", ", names));
-        }
+        as.print(
+                Map.of("names", names, "dry_run", dryRun),
+                "%s the certificate for %s"
+                        .formatted(dryRun ? "would renew" : "renewed", String.join(", ", names)));
     }
 
     private void resetPassword(SecuredDirectory directory, String admin) throws IOException {
@@ -143,32 +139,23 @@ public final class SecureCommand implements Callable<Integer> {
         }
         PasswordReset reset = directory.passwordReset();
         if (dryRun) {
-            if (as.isJson()) {
-                Output.json(System.out, Map.of("user", admin, "dry_run", true));
-            } else {
-                System.out.println("would reset the password of " + admin);
-            }
+            as.print(
+                    Map.of("user", admin, "dry_run", true), "would reset the password of " + admin);
             return;
         }
         String password = SecretGenerator.password();
         reset.request(admin, password);
         directory.updateClients(admin, password);
-        if (as.isJson()) {
-            Output.json(System.out, Map.of("user", admin, "password", password));
-        } else {
-            System.out.printf(
-                    "user      %s%npassword  %s%n%nRestart the node to apply the new password.%n",
-                    admin, password);
-        }
+        as.print(
+                Map.of("user", admin, "password", password),
+                "user      %s%npassword  %s%n%nRestart the node to apply the new password."
+                        .formatted(admin, password));
     }
 
     private void printPlan(String admin, List<String> names) {
-        if (as.isJson()) {
-            Output.json(System.out, Map.of("user", admin, "names", names, "dry_run", true));
-        } else {
-            System.out.printf(
-                    "would secure %s, with the user %s and a certificate for %s%n",
-                    data, admin, String.join(", ", names));
-        }
+        as.print(
+                Map.of("user", admin, "names", names, "dry_run", true),
+                "would secure %s, with the user %s and a certificate for %s"
+                        .formatted(data, admin, String.join(", ", names)));
     }
 }
