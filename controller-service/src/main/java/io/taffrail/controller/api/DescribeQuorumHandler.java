@@ -7,7 +7,6 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
-import java.util.List;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
@@ -59,21 +58,16 @@ final class DescribeQuorumHandler implements ApiHandler {
             return;
         }
         QuorumStatus status = log.quorum();
-        List<TopicData> topics =
-                request.topics().stream()
-                        .map(topic ->
-                                new TopicData()
-                                        .setTopicName(topic.topicName())
-                                        .setPartitions(
-                                                topic.partitions().stream()
-                                                        .map(partition ->
-                                                                partition(
-                                                                        topic.topicName(),
-                                                                        partition.partitionIndex(),
-                                                                        status))
-                                                        .toList()))
-                        .toList();
-        var response = new DescribeQuorumResponseData().setTopics(topics);
+        var response = new DescribeQuorumResponseData();
+        for (var topic : request.topics()) {
+            var described = new TopicData().setTopicName(topic.topicName());
+            for (var each : topic.partitions()) {
+                described
+                        .partitions()
+                        .add(partition(topic.topicName(), each.partitionIndex(), status));
+            }
+            response.topics().add(described);
+        }
         if (exchange.version() >= FIRST_WITH_NODES) {
             response.setNodes(nodes(status));
         }

@@ -321,26 +321,8 @@ final class ShareFetchHandler implements ApiHandler {
             if (delivery != null && (error != null || isGone)) {
                 queues.giveBack(result.key(), demand.holder(), delivery);
             } else if (delivery != null) {
-                data.setRecords(
-                        new JoinedRecords(
-                                delivery.regions().stream()
-                                        .<BaseRecords>map(each ->
-                                                new RegionRecords(
-                                                        Objects.requireNonNull(
-                                                                each.file().channelOrNull()),
-                                                        each.position(),
-                                                        each.sizeBytes()))
-                                        .toList()));
-                delivery.acquired()
-                        .ranges()
-                        .forEach(range ->
-                                data.acquiredRecords()
-                                        .add(
-                                                new AcquiredRecords()
-                                                        .setFirstOffset(range.first())
-                                                        .setLastOffset(range.last())
-                                                        .setDeliveryCount(
-                                                                (short) range.deliveryCount())));
+
+                setDelivery(data, delivery);
             }
             if (error != null) {
                 // Kafka's consumer fails on fetch errors that it does not expect.
@@ -357,6 +339,23 @@ final class ShareFetchHandler implements ApiHandler {
             }
         }
         return response;
+    }
+
+    private static void setDelivery(PartitionData data, QueueDelivery delivery) {
+        List<BaseRecords> records = new ArrayList<>();
+        for (var region : delivery.regions()) {
+            var channel = Objects.requireNonNull(region.file().channelOrNull());
+            records.add(new RegionRecords(channel, region.position(), region.sizeBytes()));
+        }
+        data.setRecords(new JoinedRecords(records));
+        for (var range : delivery.acquired().ranges()) {
+            data.acquiredRecords()
+                    .add(
+                            new AcquiredRecords()
+                                    .setFirstOffset(range.first())
+                                    .setLastOffset(range.last())
+                                    .setDeliveryCount((short) range.deliveryCount()));
+        }
     }
 
     private static PartitionData add(ShareFetchResponseData response, QueueKey key) {

@@ -65,11 +65,7 @@ final class AuditRules {
             // members.
             case LeaveGroupRequestData leave ->
                     leave.members().size() > 1
-                            || leave.members().stream()
-                                    .anyMatch(member ->
-                                            member.memberId().isEmpty()
-                                                    || String.valueOf(member.reason())
-                                                            .contains("admin"));
+                            || leave.members().stream().anyMatch(AuditRules::isRemovedByAdmin);
             case StrayLogsRequest strays -> strays.isChange();
             default -> true;
         };
@@ -96,14 +92,7 @@ final class AuditRules {
                             "OFFSETS_DELETED",
                             requested.groupId(),
                             "partitions",
-                            deleted.topics().stream()
-                                    .flatMap(topic ->
-                                            topic.partitions().stream()
-                                                    .filter(each -> each.errorCode() == 0)
-                                                    .map(each ->
-                                                            topic.name()
-                                                                    + "-"
-                                                                    + each.partitionIndex())));
+                            deletedPartitions(deleted));
             case OffsetCommitResponseData committed
                     when request instanceof OffsetCommitRequestData requested ->
                     offsetsSet(requested, committed);
@@ -113,14 +102,7 @@ final class AuditRules {
                             "OFFSETS_SET",
                             requested.groupId(),
                             "partitions",
-                            altered.responses().stream()
-                                    .flatMap(topic ->
-                                            topic.partitions().stream()
-                                                    .filter(each -> each.errorCode() == 0)
-                                                    .map(each ->
-                                                            topic.topicName()
-                                                                    + "-"
-                                                                    + each.partitionIndex())));
+                            alteredPartitions(altered));
             case DeleteShareGroupOffsetsResponseData deleted
                     when request instanceof DeleteShareGroupOffsetsRequestData requested ->
                     ofGroup(
@@ -195,42 +177,48 @@ final class AuditRules {
             OffsetCommitRequestData request, OffsetCommitResponseData response) {
         Map<String, Long> offsets = new TreeMap<>();
         // Depending on the version, a topic has only a name or only an id.
-        request.topics()
-                .forEach(topic ->
-                        topic.partitions()
-                                .forEach(each ->
-                                        offsets.put(
-                                                (topic.name().isEmpty()
-                                                                ? topic.topicId()
-                                                                : topic.name())
-                                                        + "-"
-                                                        + each.partitionIndex(),
-                                                each.committedOffset())));
-        return ofGroup(
-                "OFFSETS_SET",
-                request.groupId(),
-                "offsets",
-                response.topics().stream()
-                        .flatMap(topic ->
-                                topic.partitions().stream()
-                                        .filter(each -> each.errorCode() == 0)
-                                        .map(each -> {
-                                            String partition =
-                                                    (topic.name().isEmpty()
-                                                                    ? topic.topicId()
-                                                                    : topic.name())
-                                                            + "-"
-                                                            + each.partitionIndex();
-                                            return partition
-                                                    + "="
-                                                    + offsets.getOrDefault(
-                                                            partition,
-                                                            offsets.get(
-                                                                    topic.topicId()
-                                                                            + "-"
-                                                                            + each
-                                                                                    .partitionIndex()));
-                                        })));
+        for (var topic : request.topics()) {
+            String name = topic.name().isEmpty() ? topic.topicId().toString() : topic.name();
+            for (var each : topic.partitions()) {
+                offsets.put(name + "-" + each.partitionIndex(), each.committedOffset());
+            }
+        }
+        List<String> committed = new ArrayList<>();
+        for (var topic : response.topics()) {
+            String name = topic.name().isEmpty() ? topic.topicId().toString() : topic.name();
+            for (var each : topic.partitions()) {
+                if (each.errorCode() == 0) {
+                    String partition = name + "-" + each.partitionIndex();
+                    Long byId = offsets.get(topic.topicId() + "-" + each.partitionIndex());
+                    committed.add(partition + "=" + offsets.getOrDefault(partition, byId));
+                }
+            }
+        }
+        return ofGroup("OFFSETS_SET", request.groupId(), "offsets", committed.stream());
+    }
+
+    private static boolean isRemovedByAdmin(LeaveGroupRequestData.MemberIdentity member) {
+        return member.memberId().isEmpty() || String.valueOf(member.reason()).contains("admin");
+    }
+
+    private static Stream<String> deletedPartitions(OffsetDeleteResponseData response) {
+        Stream.Builder<String> names = Stream.builder();
+        for (var topic : response.topics()) {
+            topic.partitions().stream()
+                    .filter(each -> each.errorCode() == 0)
+                    .forEach(each -> names.add(topic.name() + "-" + each.partitionIndex()));
+        }
+        return names.build();
+    }
+
+    private static Stream<String> alteredPartitions(AlterShareGroupOffsetsResponseData response) {
+        Stream.Builder<String> names = Stream.builder();
+        for (var topic : response.responses()) {
+            topic.partitions().stream()
+                    .filter(each -> each.errorCode() == 0)
+                    .forEach(each -> names.add(topic.topicName() + "-" + each.partitionIndex()));
+        }
+        return names.build();
     }
 
     private static List<Audit> markersWritten(

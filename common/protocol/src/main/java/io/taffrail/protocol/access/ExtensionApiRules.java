@@ -4,6 +4,7 @@ import static io.taffrail.kernel.access.Operation.CREATE_TOKENS;
 import static io.taffrail.kernel.access.Operation.DESCRIBE;
 import static io.taffrail.kernel.access.Operation.WRITE;
 
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.CredentialPermissions;
 import io.taffrail.kernel.access.HistoryPermissions;
@@ -21,6 +22,8 @@ import io.taffrail.protocol.wire.PartitionStatusRequest;
 import io.taffrail.protocol.wire.PartitionStatusResponse;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
+import java.util.ArrayList;
+import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
@@ -39,19 +42,17 @@ final class ExtensionApiRules {
             return new AuthorizationResult.Rejected(
                     HistoryResponse.error(denied.code(), denied.message()));
         }
+
         return AuthorizationResult.filtered(
                 HistoryResponse.class,
-                all ->
-                        all.errorCode() != 0
-                                ? all
-                                : HistoryResponse.of(
-                                        all.lines().stream()
-                                                .filter(line ->
-                                                        HistoryPermissions.maySee(
-                                                                context.access(),
-                                                                line.resourceType(),
-                                                                line.resourceName()))
-                                                .toList()));
+                all -> all.errorCode() != 0 ? all : visible(all, context.access()));
+    }
+
+    private static HistoryResponse visible(HistoryResponse all, Access access) {
+        var lines = new ArrayList<>(all.lines());
+        lines.removeIf(line ->
+                !HistoryPermissions.maySee(access, line.resourceType(), line.resourceName()));
+        return HistoryResponse.of(lines);
     }
 
     static AuthorizationResult partitionStatus(AuthorizationContext context) {
@@ -144,22 +145,24 @@ final class ExtensionApiRules {
         for (String user : users) {
             String why = CredentialPermissions.passwordRejection(context.access(), user);
             if (why != null) {
-                return new AuthorizationResult.Rejected(
-                        new AlterUserScramCredentialsResponseData()
-                                .setResults(
-                                        users.stream()
-                                                .map(each ->
-                                                        new AlterUserScramCredentialsResult()
-                                                                .setUser(each)
-                                                                .setErrorCode(
-                                                                        Errors
-                                                                                .CLUSTER_AUTHORIZATION_FAILED
-                                                                                .code())
-                                                                .setErrorMessage(why))
-                                                .toList()));
+
+                return rejectAll(users, why);
             }
         }
         return AuthorizationResult.ALLOWED;
+    }
+
+    private static AuthorizationResult rejectAll(Set<String> users, String why) {
+        var response = new AlterUserScramCredentialsResponseData();
+        for (String user : users) {
+            response.results()
+                    .add(
+                            new AlterUserScramCredentialsResult()
+                                    .setUser(user)
+                                    .setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
+                                    .setErrorMessage(why));
+        }
+        return new AuthorizationResult.Rejected(response);
     }
 
     private static boolean mayHaveKeysOf(AuthorizationContext context, @Nullable Principal owner) {

@@ -250,20 +250,18 @@ public final class GroupSubscription {
                 .fetches()
                 .reader(options.isolation())
                 .offset(partition, PartitionReader.LATEST)
-                .thenCompose(response ->
-                        response.thenRequest(end ->
-                                last < end
-                                        ? next.get()
-                                        : CompletableFuture.completedFuture(
-                                                CallResult.failure(
-                                                        ErrorCode.OFFSET_OUT_OF_RANGE,
-                                                        "offset "
-                                                                + last
-                                                                + " of "
-                                                                + partition
-                                                                + " has not been written yet (the next is "
-                                                                + end
-                                                                + "): specify the offset of the last processed record"))));
+                .thenApply(
+                        response -> response.flatMap(end -> requireWritten(partition, last, end)))
+                .thenCompose(written -> written.thenRequest(_ -> next.get()));
+    }
+
+    private static CallResult<Long> requireWritten(TopicPartition partition, long last, long end) {
+        return last < end
+                ? CallResult.of(last)
+                : CallResult.failure(
+                        ErrorCode.OFFSET_OUT_OF_RANGE,
+                        "offset %d of %s has not been written yet (the next is %d): specify the offset of the last processed record"
+                                .formatted(last, partition, end));
     }
 
     private CompletableFuture<CallResult<Committed>> commit(List<Mark> marks) {

@@ -424,25 +424,28 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
         isLocating = true;
         var ended = new CompletableFuture<Void>();
         lookup = ended;
+
         starts.find(leases, partitions.where(lease -> lease.isOutOfRange))
                 .thenAccept(response ->
-                        services.loop()
-                                .execute(() -> {
-                                    List<Start> found = response.fold(all -> all, _ -> List.of());
-                                    applyStarts(found);
-                                    isLocating = found.size() < leases.size();
-                                    if (isLocating) {
-                                        services.loop()
-                                                .schedule(
-                                                        RETRY_MS,
-                                                        () -> {
-                                                            isLocating = false;
-                                                            advance();
-                                                        });
-                                    }
-                                    ended.complete(null);
-                                    advance();
-                                }));
+                        services.loop().execute(() -> onLocated(leases, response, ended)));
+    }
+
+    private void onLocated(
+            List<Lease> leases, CallResult<List<Start>> response, CompletableFuture<Void> ended) {
+        List<Start> found = response.fold(all -> all, _ -> List.of());
+        applyStarts(found);
+        isLocating = found.size() < leases.size();
+        if (isLocating) {
+            services.loop()
+                    .schedule(
+                            RETRY_MS,
+                            () -> {
+                                isLocating = false;
+                                advance();
+                            });
+        }
+        ended.complete(null);
+        advance();
     }
 
     private void applyStarts(List<Start> found) {

@@ -60,23 +60,20 @@ final class StartOffsets {
     CompletableFuture<CallResult<List<Start>>> find(List<Lease> leases, List<Lease> outOfRange) {
         return services.calls()
                 .committed(group, partitions(leases))
-                .thenCompose(response ->
-                        response.thenRequest(all -> {
-                            Map<TopicPartition, Long> committed = new HashMap<>(all);
-                            outOfRange.forEach(lease -> committed.remove(lease.partition));
-                            List<Lease> unread =
-                                    leases.stream()
-                                            .filter(lease -> !all.containsKey(lease.partition))
-                                            .toList();
-                            return added(unread)
-                                    .thenCompose(result ->
-                                            result.thenRequest(added ->
-                                                    find(
-                                                            leases,
-                                                            committed,
-                                                            Set.copyOf(outOfRange),
-                                                            added)));
-                        }));
+                .thenCompose(
+                        response -> response.thenRequest(all -> findFrom(all, leases, outOfRange)));
+    }
+
+    private CompletableFuture<CallResult<List<Start>>> findFrom(
+            Map<TopicPartition, Long> stored, List<Lease> leases, List<Lease> outOfRange) {
+        Map<TopicPartition, Long> committed = new HashMap<>(stored);
+        outOfRange.forEach(lease -> committed.remove(lease.partition));
+        List<Lease> unread =
+                leases.stream().filter(lease -> !stored.containsKey(lease.partition)).toList();
+        Set<Lease> reset = Set.copyOf(outOfRange);
+        return added(unread)
+                .thenCompose(result ->
+                        result.thenRequest(added -> find(leases, committed, reset, added)));
     }
 
     /**
@@ -94,25 +91,30 @@ final class StartOffsets {
         CompletableFuture<CallResult<Set<Lease>>> all =
                 CompletableFuture.completedFuture(CallResult.of(new HashSet<>()));
         for (var topic : highest.entrySet()) {
+
+            var above =
+                    lowestCommitted(topic.getKey(), topic.getValue())
+                            .thenApply(found ->
+                                    found.map(lowest -> above(unread, topic.getKey(), lowest)));
             all =
                     all.thenCombine(
-                            lowestCommitted(topic.getKey(), topic.getValue()),
-                            (known, response) ->
-                                    known.flatMap(added ->
-                                            response.map(lowest -> {
-                                                for (Lease lease : unread) {
-                                                    if (lease.partition
-                                                                    .topic()
-                                                                    .equals(topic.getKey())
-                                                            && lease.partition.partition()
-                                                                    > lowest) {
-                                                        added.add(lease);
-                                                    }
-                                                }
-                                                return added;
-                                            })));
+                            above,
+                            (known, more) ->
+                                    known.flatMap(added -> more.map(each -> union(added, each))));
         }
         return all;
+    }
+
+    private static List<Lease> above(List<Lease> leases, String topic, int partition) {
+        return leases.stream()
+                .filter(lease -> lease.partition.topic().equals(topic))
+                .filter(lease -> lease.partition.partition() > partition)
+                .toList();
+    }
+
+    private static Set<Lease> union(Set<Lease> leases, List<Lease> more) {
+        leases.addAll(more);
+        return leases;
     }
 
     private boolean mayBeAdded(Lease lease) {
@@ -127,22 +129,26 @@ final class StartOffsets {
                 IntStream.range(0, end)
                         .mapToObj(number -> new TopicPartition(topic, number))
                         .toList();
+
         return services.calls()
                 .committed(group, lower)
-                .thenApply(response ->
-                        response.fold(
-                                offsets ->
-                                        CallResult.of(
-                                                offsets.keySet().stream()
-                                                        .mapToInt(TopicPartition::partition)
-                                                        .min()
-                                                        .orElse(end)),
-                                // Another member may always have a transaction open, and it reads
-                                // the topic.
-                                why ->
-                                        why.reason() == ErrorCode.UNSTABLE_OFFSET_COMMIT
-                                                ? CallResult.of(0)
-                                                : CallResult.failure(why)));
+                .thenApply(response -> lowest(response, end));
+    }
+
+    private static CallResult<Integer> lowest(
+            CallResult<Map<TopicPartition, Long>> committed, int end) {
+        return committed.fold(
+                offsets ->
+                        CallResult.of(
+                                offsets.keySet().stream()
+                                        .mapToInt(TopicPartition::partition)
+                                        .min()
+                                        .orElse(end)),
+                // Another member may always have a transaction open, and it reads the topic.
+                why ->
+                        why.reason() == ErrorCode.UNSTABLE_OFFSET_COMMIT
+                                ? CallResult.of(0)
+                                : CallResult.failure(why));
     }
 
     private CompletableFuture<CallResult<List<Start>>> find(

@@ -10,6 +10,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.BrokerStats;
 import java.util.Comparator;
@@ -60,20 +61,7 @@ final class BrokerLookup {
         Stream<HostedReplica> hosted =
                 image.topics().stream()
                         .filter(topic -> ViewPermissions.mayDescribeTopic(access, topic.name()))
-                        .flatMap(topic ->
-                                topic.partitions().stream()
-                                        .filter(each -> each.hasReplica(channel.id()))
-                                        .map(each ->
-                                                new HostedReplica(
-                                                        topic.name(),
-                                                        each.partition(),
-                                                        each.hasLeader() ? each.leader() : null,
-                                                        each.replicas(),
-                                                        each.isr(),
-                                                        known.get(
-                                                                new TopicPartition(
-                                                                        topic.name(),
-                                                                        each.partition())))));
+                        .flatMap(topic -> replicas(topic, channel.id(), known));
         Comparator<HostedReplica> order =
                 switch (channel.sort()) {
                     case NAME ->
@@ -105,30 +93,36 @@ final class BrokerLookup {
     private CompletableFuture<Map<TopicPartition, Long>> sizes(int id) {
         long nowMs = clock.nowMs();
         sizes.values().removeIf(each -> nowMs - each.atMs() > SIZES_AGE_MS);
-        return sizes.computeIfAbsent(
-                        id,
-                        _ ->
-                                new Sizes(
-                                        probe.stats(id, true)
-                                                .handleAsync((response, _) -> {
-                                                    Map<TopicPartition, Long> bytes =
-                                                            new HashMap<>();
-                                                    if (response
-                                                            instanceof
-                                                            CallResult.Success<BrokerStats> given) {
-                                                        given.value()
-                                                                .logs()
-                                                                .forEach(log ->
-                                                                        bytes.put(
-                                                                                new TopicPartition(
-                                                                                        log.topic(),
-                                                                                        log
-                                                                                                .partition()),
-                                                                                log.sizeBytes()));
-                                                    }
-                                                    return bytes;
-                                                }),
-                                        nowMs))
-                .bytes();
+
+        return sizes.computeIfAbsent(id, _ -> new Sizes(requestSizes(id), nowMs)).bytes();
+    }
+
+    private CompletableFuture<Map<TopicPartition, Long>> requestSizes(int id) {
+        return probe.stats(id, true)
+                .handleAsync((response, _) -> {
+                    Map<TopicPartition, Long> bytes = new HashMap<>();
+                    if (response instanceof CallResult.Success<BrokerStats>(var stats)) {
+                        for (var log : stats.logs()) {
+                            bytes.put(
+                                    new TopicPartition(log.topic(), log.partition()),
+                                    log.sizeBytes());
+                        }
+                    }
+                    return bytes;
+                });
+    }
+
+    private static Stream<HostedReplica> replicas(
+            TopicImage topic, int broker, Map<TopicPartition, Long> sizes) {
+        return topic.partitions().stream()
+                .filter(each -> each.hasReplica(broker))
+                .map(each ->
+                        new HostedReplica(
+                                topic.name(),
+                                each.partition(),
+                                each.hasLeader() ? each.leader() : null,
+                                each.replicas(),
+                                each.isr(),
+                                sizes.get(new TopicPartition(topic.name(), each.partition()))));
     }
 }

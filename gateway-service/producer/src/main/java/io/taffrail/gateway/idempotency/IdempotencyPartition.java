@@ -186,28 +186,26 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
     private void replay(
             KeyedWrite keyed, long offset, CompletableFuture<CallResult<KeyedOutcome>> result) {
         log.entry(keyed.key(), offset)
-                .thenAccept(found ->
-                        ports.loop()
-                                .execute(() -> {
-                                    switch (found) {
-                                        case CallResult.Success<Optional<KeyEntry>>(var entry) -> {
-                                            if (entry.isEmpty()) {
-                                                // The entry has expired.
-                                                table.remove(keyed.key());
-                                                submit(keyed, result);
-                                            } else {
-                                                result.complete(
-                                                        result(
-                                                                entry.get(),
-                                                                keyed.fingerprint(),
-                                                                true));
-                                            }
-                                        }
-                                        case CallResult.Failure<Optional<KeyEntry>>(
-                                                        Rejection why) ->
-                                                result.complete(CallResult.failure(why));
-                                    }
-                                }));
+                .thenAccept(found -> ports.loop().execute(() -> replay(keyed, found, result)));
+    }
+
+    private void replay(
+            KeyedWrite keyed,
+            CallResult<Optional<KeyEntry>> found,
+            CompletableFuture<CallResult<KeyedOutcome>> result) {
+        switch (found) {
+            case CallResult.Success<Optional<KeyEntry>>(var entry) -> {
+                if (entry.isEmpty()) {
+                    // The entry has expired.
+                    table.remove(keyed.key());
+                    submit(keyed, result);
+                } else {
+                    result.complete(result(entry.get(), keyed.fingerprint(), true));
+                }
+            }
+            case CallResult.Failure<Optional<KeyEntry>>(Rejection why) ->
+                    result.complete(CallResult.failure(why));
+        }
     }
 
     private static CallResult<KeyedOutcome> result(
@@ -316,24 +314,16 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
             return !write.isLookup;
         }
         inProgress.remove(write.key, write);
+
         log.entry(write.key, offset)
-                .thenAccept(found ->
-                        write.result.complete(
-                                switch (found) {
-                                    case CallResult.Success<Optional<KeyEntry>>(var entry) ->
-                                            entry.map(known ->
-                                                            result(
-                                                                    known,
-                                                                    write.fingerprint,
-                                                                    !write.isUndecided))
-                                                    .orElseGet(() ->
-                                                            CallResult.failure(
-                                                                    IdempotencyErrors
-                                                                            .inProgress()));
-                                    case CallResult.Failure<Optional<KeyEntry>>(Rejection why) ->
-                                            CallResult.failure(why);
-                                }));
+                .thenApply(found -> found.flatMap(entry -> storedResult(write, entry)))
+                .thenAccept(write.result::complete);
         return false;
+    }
+
+    private CallResult<KeyedOutcome> storedResult(Write write, Optional<KeyEntry> entry) {
+        return entry.map(known -> result(known, write.fingerprint, !write.isUndecided))
+                .orElseGet(() -> CallResult.failure(IdempotencyErrors.inProgress()));
     }
 
     @Override

@@ -56,18 +56,7 @@ record AdoptionPlan(String topic, NavigableMap<Integer, StrayLog> logs) {
             if (found.size() > 1) {
                 throw Cluster.invalid(
                         "%s-%d has %d stray logs: %s. Adopt one of them by broker and path, then repeat this request."
-                                .formatted(
-                                        topic,
-                                        partition,
-                                        found.size(),
-                                        found.stream()
-                                                .map(log ->
-                                                        "%s on broker %d (%d bytes)"
-                                                                .formatted(
-                                                                        log.path(),
-                                                                        log.brokerId(),
-                                                                        log.sizeBytes()))
-                                                .collect(Collectors.joining(", "))));
+                                .formatted(topic, partition, found.size(), describe(found)));
             }
             logs.put(partition, found.getFirst());
         });
@@ -79,6 +68,14 @@ record AdoptionPlan(String topic, NavigableMap<Integer, StrayLog> logs) {
                             + " has no stray log for a partition without records. See `taffrail stray list`.");
         }
         return new AdoptionPlan(topic, logs);
+    }
+
+    private static String describe(List<StrayLog> logs) {
+        return logs.stream()
+                .map(log ->
+                        "%s on broker %d (%d bytes)"
+                                .formatted(log.path(), log.brokerId(), log.sizeBytes()))
+                .collect(Collectors.joining(", "));
     }
 
     private static NavigableMap<Integer, List<StrayLog>> candidates(

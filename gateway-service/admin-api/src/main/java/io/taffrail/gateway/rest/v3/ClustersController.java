@@ -10,6 +10,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -85,21 +86,18 @@ public final class ClustersController {
             @PathVariable("broker") int id) {
         cluster.brokerOrCoordinator(clusterId, id);
         var addresses = Addresses.of(request, clusterId);
+        List<Replica> replicas = new ArrayList<>();
+        for (var topic : cluster.topics(clusterId)) {
+            for (var partition : topic.partitions()) {
+                if (partition.hasReplica(id)) {
+                    replicas.add(
+                            PartitionsController.replica(
+                                    partition, id, topic.name(), clusterId, addresses));
+                }
+            }
+        }
         return new Listing<>(
-                "KafkaReplicaList",
-                addresses.list("brokers", id, "partition-replicas"),
-                cluster.topics(clusterId).stream()
-                        .flatMap(topic ->
-                                topic.partitions().stream()
-                                        .filter(partition -> partition.hasReplica(id))
-                                        .map(partition ->
-                                                PartitionsController.replica(
-                                                        partition,
-                                                        id,
-                                                        topic.name(),
-                                                        clusterId,
-                                                        addresses)))
-                        .toList());
+                "KafkaReplicaList", addresses.list("brokers", id, "partition-replicas"), replicas);
     }
 
     /**

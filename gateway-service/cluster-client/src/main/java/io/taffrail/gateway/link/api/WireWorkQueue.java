@@ -126,17 +126,19 @@ final class WireWorkQueue implements WorkQueue {
     private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> toCoordinator(
             ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
         var coordinators = new CoordinatorCalls(requests);
+
         return WireQueueLeaders.retried(
                 () ->
-                        (coordinators.hasOffsetsTopic()
-                                        ? CompletableFuture.<Void>completedFuture(null)
-                                        : new TopicCreation(requests.link())
-                                                .create(
-                                                        List.of(
-                                                                CoordinatedTopics
-                                                                        .CONSUMER_OFFSETS)))
+                        ensureOffsetsTopic(coordinators)
                                 .thenCompose(_ -> coordinators.send(group, request, type, read)),
                 response -> response.fold(_ -> false, WireQueueLeaders::isTransient));
+    }
+
+    private CompletableFuture<?> ensureOffsetsTopic(CoordinatorCalls coordinators) {
+        return coordinators.hasOffsetsTopic()
+                ? completedFuture(null)
+                : new TopicCreation(requests.link())
+                        .create(List.of(CoordinatedTopics.CONSUMER_OFFSETS));
     }
 
     @Override
@@ -238,23 +240,22 @@ final class WireWorkQueue implements WorkQueue {
                                         new DeleteShareGroupOffsetsRequestData
                                                         .DeleteShareGroupOffsetsRequestTopic()
                                                 .setTopicName(topicName)));
+
         return topic(Operation.DELETE, Operation.READ)
                 .thenRequest(_ ->
                         toCoordinator(
                                 request,
                                 DeleteShareGroupOffsetsResponseData.class,
-                                response ->
-                                        response.responses().isEmpty()
-                                                ? ControllerCalls.done(
-                                                        response.errorCode(),
-                                                        response.errorMessage(),
-                                                        "group " + group)
-                                                : ControllerCalls.done(
-                                                        response.responses().getFirst().errorCode(),
-                                                        response.responses()
-                                                                .getFirst()
-                                                                .errorMessage(),
-                                                        "group " + group)));
+                                this::deletionResult));
+    }
+
+    private CallResult<Done> deletionResult(DeleteShareGroupOffsetsResponseData response) {
+        if (response.responses().isEmpty()) {
+            return ControllerCalls.done(
+                    response.errorCode(), response.errorMessage(), "group " + group);
+        }
+        var topic = response.responses().getFirst();
+        return ControllerCalls.done(topic.errorCode(), topic.errorMessage(), "group " + group);
     }
 
     @Override
@@ -282,49 +283,44 @@ final class WireWorkQueue implements WorkQueue {
         if (action.compareTo(Action.ACCEPT) < 0) {
             throw new IllegalArgumentException(action + " does not settle a record");
         }
+
         return topic(Operation.READ, Operation.READ)
-                .thenRequest(topic -> {
-                    var command =
-                            new QueueCommand(group, topic.id(), action, millis, reason, List.of());
-                    Rejection rejection = command.rejection();
-                    if (rejection != null) {
-                        return completedFuture(CallResult.failure(rejection));
-                    }
-                    List<Optional<Receipt>> decoded =
-                            receipts.stream()
-                                    .map(text ->
-                                            Optional.ofNullable(Receipt.decode(text, group))
-                                                    .filter(each ->
-                                                            each.topicId().equals(topic.id())
-                                                                    && topic.partition(
-                                                                                    each
-                                                                                            .partition())
-                                                                            != null))
-                                    .toList();
-                    var invalid =
-                            QueueResult.failed(
-                                    ErrorCode.INVALID_REQUEST,
-                                    "the receipt is damaged, or is not for group %s on the current topic %s: send it as it was received"
-                                            .formatted(group, topicName));
-                    return leaders.send(
-                                    command.with(
-                                            decoded.stream()
-                                                    .flatMap(Optional::stream)
-                                                    .map(each ->
-                                                            new Item(
-                                                                    each.partition(),
-                                                                    each.offset(),
-                                                                    each.token()))
-                                                    .toList()))
-                            .thenApply(results -> {
-                                Iterator<QueueResult> next = results.iterator();
-                                return CallResult.of(
-                                        decoded.stream()
-                                                .map(each ->
-                                                        each.isPresent() ? next.next() : invalid)
-                                                .toList());
-                            });
+                .thenRequest(topic ->
+                        settle(
+                                topic,
+                                receipts,
+                                new QueueCommand(
+                                        group, topic.id(), action, millis, reason, List.of())));
+    }
+
+    private CompletableFuture<CallResult<List<QueueResult>>> settle(
+            TopicImage topic, List<String> receipts, QueueCommand command) {
+        Rejection rejection = command.rejection();
+        if (rejection != null) {
+            return completedFuture(CallResult.failure(rejection));
+        }
+        List<Optional<Item>> items = receipts.stream().map(text -> item(topic, text)).toList();
+        var invalid =
+                QueueResult.failed(
+                        ErrorCode.INVALID_REQUEST,
+                        "the receipt is damaged, or is not for group %s on the current topic %s: send it as it was received"
+                                .formatted(group, topicName));
+        return leaders.send(command.with(items.stream().flatMap(Optional::stream).toList()))
+                .thenApply(results -> {
+                    Iterator<QueueResult> next = results.iterator();
+                    return CallResult.of(
+                            items.stream()
+                                    .map(each -> each.isPresent() ? next.next() : invalid)
+                                    .toList());
                 });
+    }
+
+    /** The record that a receipt identifies, if the receipt is for this queue. */
+    private Optional<Item> item(TopicImage topic, String receipt) {
+        return Optional.ofNullable(Receipt.decode(receipt, group))
+                .filter(each -> each.topicId().equals(topic.id()))
+                .filter(each -> topic.partition(each.partition()) != null)
+                .map(each -> new Item(each.partition(), each.offset(), each.token()));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.EndOffsetsRequest;
 import io.taffrail.protocol.wire.EndOffsetsResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,20 +34,20 @@ final class EndOffsetsHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        List<CompletableFuture<Short>> responses =
-                exchange.request(EndOffsetsRequest.class).ended().stream()
-                        .map(each ->
-                                coordinator
-                                        .submitToPartition(
-                                                each.coordinatorPartition(),
-                                                new EndTransaction(
-                                                        each.producerId(),
-                                                        each.producerEpoch(),
-                                                        each.isEpochBumped(),
-                                                        each.isCommitted(),
-                                                        each.startMs()))
-                                        .thenApply(EndOffsetsHandler::code))
-                        .toList();
+        List<CompletableFuture<Short>> responses = new ArrayList<>();
+        for (var each : exchange.request(EndOffsetsRequest.class).ended()) {
+            var end =
+                    new EndTransaction(
+                            each.producerId(),
+                            each.producerEpoch(),
+                            each.isEpochBumped(),
+                            each.isCommitted(),
+                            each.startMs());
+            responses.add(
+                    coordinator
+                            .submitToPartition(each.coordinatorPartition(), end)
+                            .thenApply(EndOffsetsHandler::code));
+        }
         CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() ->
                         exchange.respond(

@@ -76,18 +76,18 @@ final class OffsetFetchHandler implements ApiHandler {
 
     /** Converts a single-group request to the format of the multi-group versions. */
     private static OffsetFetchRequestGroup only(OffsetFetchRequestData request) {
-        return new OffsetFetchRequestGroup()
-                .setGroupId(request.groupId())
-                .setTopics(
-                        request.topics() == null
-                                ? null
-                                : request.topics().stream()
-                                        .map(topic ->
-                                                new OffsetFetchRequestTopics()
-                                                        .setName(topic.name())
-                                                        .setPartitionIndexes(
-                                                                topic.partitionIndexes()))
-                                        .toList());
+        var group = new OffsetFetchRequestGroup().setGroupId(request.groupId());
+        if (request.topics() == null) {
+            return group.setTopics(null);
+        }
+        for (var topic : request.topics()) {
+            group.topics()
+                    .add(
+                            new OffsetFetchRequestTopics()
+                                    .setName(topic.name())
+                                    .setPartitionIndexes(topic.partitionIndexes()));
+        }
+        return group;
     }
 
     private CompletableFuture<OffsetFetchResponseGroup> fetch(
@@ -211,13 +211,10 @@ final class OffsetFetchHandler implements ApiHandler {
             for (OffsetFetchRequestTopics topic : requested.topics()) {
                 var fetched = new OffsetFetchResponseTopic().setName(topic.name());
                 response.topics().add(fetched);
-                topic.partitionIndexes()
-                        .forEach(index ->
-                                fetched.partitions()
-                                        .add(
-                                                single(
-                                                        unknown(index)
-                                                                .setErrorCode(group.errorCode()))));
+                for (int index : topic.partitionIndexes()) {
+                    fetched.partitions()
+                            .add(single(unknown(index).setErrorCode(group.errorCode())));
+                }
             }
         }
         for (OffsetFetchResponseTopics topic : group.topics()) {

@@ -28,30 +28,26 @@ final class ShareCommands {
             Action action,
             List<Item> items) {
         return topic.fold(
-                found -> {
-                    Predicate<Item> exists = item -> found.partition(item.partition()) != null;
-                    return leaders.send(
-                                    QueueCommand.of(
-                                            group,
-                                            found.id(),
-                                            action,
-                                            items.stream().filter(exists).toList()))
-                            .thenApply(results -> {
-                                Iterator<QueueResult> next = results.iterator();
-                                return items.stream()
-                                        .map(item ->
-                                                exists.test(item)
-                                                        ? next.next()
-                                                        : QueueResult.failed(
-                                                                ErrorCode
-                                                                        .UNKNOWN_TOPIC_OR_PARTITION,
-                                                                "topic "
-                                                                        + found.name()
-                                                                        + " has no partition "
-                                                                        + item.partition()))
-                                        .toList();
-                            });
-                },
+                found -> send(leaders, group, found, action, items),
                 why -> completedFuture(Collections.nCopies(items.size(), QueueResult.failed(why))));
+    }
+
+    private static CompletableFuture<List<QueueResult>> send(
+            QueueLeaders leaders, String group, TopicImage topic, Action action, List<Item> items) {
+        Predicate<Item> exists = item -> topic.partition(item.partition()) != null;
+        List<Item> existing = items.stream().filter(exists).toList();
+        return leaders.send(QueueCommand.of(group, topic.id(), action, existing))
+                .thenApply(results -> {
+                    Iterator<QueueResult> next = results.iterator();
+                    return items.stream()
+                            .map(item -> exists.test(item) ? next.next() : unknown(topic, item))
+                            .toList();
+                });
+    }
+
+    private static QueueResult unknown(TopicImage topic, Item item) {
+        return QueueResult.failed(
+                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                "topic " + topic.name() + " has no partition " + item.partition());
     }
 }

@@ -8,6 +8,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import io.taffrail.protocol.api.WireIds;
@@ -73,85 +74,80 @@ record ShareGroupHandlers(GroupRequestRouter coordinator, Supplier<MetadataImage
 
     private CompletableFuture<ShareGroupHeartbeatResponseData> heartbeat(Exchange exchange) {
         var request = exchange.request(ShareGroupHeartbeatRequestData.class);
-        var response = new ShareGroupHeartbeatResponseData();
+
+        var heartbeat =
+                new ShareRequest.Heartbeat(
+                        request.groupId(),
+                        request.memberId(),
+                        request.memberEpoch(),
+                        request.rackId(),
+                        request.subscribedTopicNames(),
+                        exchange.clientId(),
+                        String.valueOf(exchange.peer().getAddress()));
         return coordinator
-                .route(
-                        new ShareRequest.Heartbeat(
-                                request.groupId(),
-                                request.memberId(),
-                                request.memberEpoch(),
-                                request.rackId(),
-                                request.subscribedTopicNames(),
-                                exchange.clientId(),
-                                String.valueOf(exchange.peer().getAddress())))
+                .route(heartbeat)
                 .thenApply(result ->
                         result.fold(
-                                assigned ->
-                                        response.setMemberId(request.memberId())
-                                                .setMemberEpoch(assigned.memberEpoch())
-                                                .setHeartbeatIntervalMs(
-                                                        assigned.heartbeatIntervalMs())
-                                                .setAssignment(
-                                                        assigned.topics() == null
-                                                                ? null
-                                                                : new ShareGroupHeartbeatResponseData
-                                                                                .Assignment()
-                                                                        .setTopicPartitions(
-                                                                                assigned
-                                                                                        .topics()
-                                                                                        .stream()
-                                                                                        .map(
-                                                                                                topic ->
-                                                                                                        new ShareGroupHeartbeatResponseData
-                                                                                                                        .TopicPartitions()
-                                                                                                                .setTopicId(
-                                                                                                                        WireIds
-                                                                                                                                .wire(
-                                                                                                                                        topic
-                                                                                                                                                .id()))
-                                                                                                                .setPartitions(
-                                                                                                                        topic
-                                                                                                                                .numbers()))
-                                                                                        .toList())),
-                                why ->
-                                        response.setErrorCode(ErrorTable.code(why.reason()))
-                                                .setErrorMessage(why.message())));
+                                assigned -> accepted(request.memberId(), assigned),
+                                ShareGroupHandlers::rejectedHeartbeat));
+    }
+
+    private static ShareGroupHeartbeatResponseData accepted(
+            String memberId, ShareRequest.Assigned assigned) {
+        var response =
+                new ShareGroupHeartbeatResponseData()
+                        .setMemberId(memberId)
+                        .setMemberEpoch(assigned.memberEpoch())
+                        .setHeartbeatIntervalMs(assigned.heartbeatIntervalMs());
+        var topics = assigned.topics();
+        if (topics == null) {
+            return response.setAssignment(null);
+        }
+        var assignment = new ShareGroupHeartbeatResponseData.Assignment();
+        for (var topic : topics) {
+            assignment
+                    .topicPartitions()
+                    .add(
+                            new ShareGroupHeartbeatResponseData.TopicPartitions()
+                                    .setTopicId(WireIds.wire(topic.id()))
+                                    .setPartitions(topic.numbers()));
+        }
+        return response.setAssignment(assignment);
+    }
+
+    private static ShareGroupHeartbeatResponseData rejectedHeartbeat(Rejection why) {
+        return new ShareGroupHeartbeatResponseData()
+                .setErrorCode(ErrorTable.code(why.reason()))
+                .setErrorMessage(why.message());
     }
 
     private CompletableFuture<ShareGroupDescribeResponseData> describe(Exchange exchange) {
         var request = exchange.request(ShareGroupDescribeRequestData.class);
-        Access access = exchange.access();
+
         return allOf(
                         request.groupIds().stream()
                                 .map(id ->
                                         describe(exchange, id)
-                                                .thenApply(response ->
-                                                        response.flatMap(group ->
-                                                                        visible(group, access))
-                                                                .fold(
-                                                                        group ->
-                                                                                described(group)
-                                                                                        .setAuthorizedOperations(
-                                                                                                request
-                                                                                                                .includeAuthorizedOperations()
-                                                                                                        ? AuthorizedOperations
-                                                                                                                .ofGroup(
-                                                                                                                        access,
-                                                                                                                        id)
-                                                                                                        : AuthorizedOperations
-                                                                                                                .OMITTED),
-                                                                        why ->
-                                                                                new DescribedGroup()
-                                                                                        .setErrorCode(
-                                                                                                ErrorTable
-                                                                                                        .code(
-                                                                                                                why
-                                                                                                                        .reason()))
-                                                                                        .setErrorMessage(
-                                                                                                why
-                                                                                                        .message()))
-                                                                .setGroupId(id))))
+                                                .thenApply(
+                                                        group -> described(exchange, id, group))))
                 .thenApply(groups -> new ShareGroupDescribeResponseData().setGroups(groups));
+    }
+
+    private DescribedGroup described(Exchange exchange, String id, CallResult<Description> result) {
+        var request = exchange.request(ShareGroupDescribeRequestData.class);
+        Access access = exchange.access();
+        int operations =
+                request.includeAuthorizedOperations()
+                        ? AuthorizedOperations.ofGroup(access, id)
+                        : AuthorizedOperations.OMITTED;
+        return result.flatMap(group -> visible(group, access))
+                .fold(
+                        group -> described(group).setAuthorizedOperations(operations),
+                        why ->
+                                new DescribedGroup()
+                                        .setErrorCode(ErrorTable.code(why.reason()))
+                                        .setErrorMessage(why.message()))
+                .setGroupId(id);
     }
 
     private static CallResult<Description> visible(Description group, Access access) {
@@ -172,41 +168,31 @@ record ShareGroupHandlers(GroupRequestRouter coordinator, Supplier<MetadataImage
                         .setGroupEpoch(group.epoch())
                         .setAssignmentEpoch(group.epoch())
                         .setAssignorName("simple");
-        group.members()
-                .forEach((id, member) ->
-                        described
-                                .members()
-                                .add(
-                                        new ShareGroupDescribeResponseData.Member()
-                                                .setMemberId(id)
-                                                .setRackId(member.rackId())
-                                                .setMemberEpoch(group.epoch())
-                                                .setClientId(member.clientId())
-                                                .setClientHost(member.clientHost())
-                                                .setSubscribedTopicNames(member.topicNames())
-                                                .setAssignment(
-                                                        new ShareGroupDescribeResponseData
-                                                                        .Assignment()
-                                                                .setTopicPartitions(
-                                                                        ShareProtocol.assigned(
-                                                                                        member,
-                                                                                        image.get())
-                                                                                .stream()
-                                                                                .map(topic ->
-                                                                                        new ShareGroupDescribeResponseData
-                                                                                                        .TopicPartitions()
-                                                                                                .setTopicId(
-                                                                                                        WireIds
-                                                                                                                .wire(
-                                                                                                                        topic
-                                                                                                                                .id()))
-                                                                                                .setTopicName(
-                                                                                                        topic
-                                                                                                                .name())
-                                                                                                .setPartitions(
-                                                                                                        topic
-                                                                                                                .numbers()))
-                                                                                .toList()))));
+
+        for (var entry : group.members().entrySet()) {
+            var member = entry.getValue();
+            var assignment = new ShareGroupDescribeResponseData.Assignment();
+            for (var topic : ShareProtocol.assigned(member, image.get())) {
+                assignment
+                        .topicPartitions()
+                        .add(
+                                new ShareGroupDescribeResponseData.TopicPartitions()
+                                        .setTopicId(WireIds.wire(topic.id()))
+                                        .setTopicName(topic.name())
+                                        .setPartitions(topic.numbers()));
+            }
+            described
+                    .members()
+                    .add(
+                            new ShareGroupDescribeResponseData.Member()
+                                    .setMemberId(entry.getKey())
+                                    .setRackId(member.rackId())
+                                    .setMemberEpoch(group.epoch())
+                                    .setClientId(member.clientId())
+                                    .setClientHost(member.clientHost())
+                                    .setSubscribedTopicNames(member.topicNames())
+                                    .setAssignment(assignment));
+        }
         return described;
     }
 }

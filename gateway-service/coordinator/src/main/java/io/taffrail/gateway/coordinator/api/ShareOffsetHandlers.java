@@ -10,6 +10,7 @@ import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.QueueLeaders;
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -95,39 +96,38 @@ record ShareOffsetHandlers(
 
     private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(
             Exchange exchange, DescribeShareGroupOffsetsRequestGroup requested) {
-        var response = new DescribeShareGroupOffsetsResponseGroup().setGroupId(requested.groupId());
         return new ShareGroupHandlers(coordinator, image)
                 .describe(exchange, requested.groupId())
-                .thenCompose(result -> {
-                    if (result instanceof CallResult.Failure<?>(Rejection why)
-                            && why.reason() != ErrorCode.GROUP_ID_NOT_FOUND) {
-                        return completedFuture(
-                                response.setErrorCode(ErrorTable.code(why.reason()))
-                                        .setErrorMessage(why.message()));
-                    }
-                    Stream<DescribeShareGroupOffsetsRequestTopic> topics =
-                            requested.topics() != null
-                                    ? requested.topics().stream()
-                                    : existing(
-                                                    result.fold(
-                                                            ShareRequest.Description::topics,
-                                                            _ -> List.of()))
-                                            .filter(each ->
-                                                    exchange.access()
-                                                            .allows(
-                                                                    Operation.DESCRIBE,
-                                                                    ResourceKind.TOPIC,
-                                                                    each.name()))
-                                            .map(each ->
-                                                    new DescribeShareGroupOffsetsRequestTopic()
-                                                            .setTopicName(each.name())
-                                                            .setPartitions(
-                                                                    Topic.of(each).numbers()));
-                    return allOf(
-                                    topics.map(topic ->
-                                            describe(exchange, requested.groupId(), topic)))
-                            .thenApply(response::setTopics);
-                });
+                .thenCompose(group -> describe(exchange, requested, group));
+    }
+
+    private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(
+            Exchange exchange,
+            DescribeShareGroupOffsetsRequestGroup requested,
+            CallResult<ShareRequest.Description> group) {
+        var response = new DescribeShareGroupOffsetsResponseGroup().setGroupId(requested.groupId());
+        if (group instanceof CallResult.Failure<?>(Rejection why)
+                && why.reason() != ErrorCode.GROUP_ID_NOT_FOUND) {
+            return completedFuture(
+                    response.setErrorCode(ErrorTable.code(why.reason()))
+                            .setErrorMessage(why.message()));
+        }
+        Stream<DescribeShareGroupOffsetsRequestTopic> topics =
+                requested.topics() != null
+                        ? requested.topics().stream()
+                        : visibleTopics(exchange.access(), group);
+        return allOf(topics.map(topic -> describe(exchange, requested.groupId(), topic)))
+                .thenApply(response::setTopics);
+    }
+
+    private Stream<DescribeShareGroupOffsetsRequestTopic> visibleTopics(
+            Access access, CallResult<ShareRequest.Description> group) {
+        return existing(group.fold(ShareRequest.Description::topics, _ -> List.of()))
+                .filter(each -> access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, each.name()))
+                .map(each ->
+                        new DescribeShareGroupOffsetsRequestTopic()
+                                .setTopicName(each.name())
+                                .setPartitions(Topic.of(each).numbers()));
     }
 
     private Stream<TopicImage> existing(List<Topic> topics) {

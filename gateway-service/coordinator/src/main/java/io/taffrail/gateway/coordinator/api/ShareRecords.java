@@ -5,6 +5,7 @@ import io.taffrail.gateway.coordinator.group.share.ShareEntry.Member;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -63,19 +64,17 @@ final class ShareRecords {
                                     : new ShareGroupStatePartitionMetadataValue()
                                             .setInitializedTopics(
                                                     e.topics().stream()
-                                                            .map(each ->
-                                                                    new TopicPartitionsInfo()
-                                                                            .setTopicId(
-                                                                                    WireIds.wire(
-                                                                                            each
-                                                                                                    .id()))
-                                                                            .setTopicName(
-                                                                                    each.name())
-                                                                            .setPartitions(
-                                                                                    each.numbers()))
+                                                            .map(ShareRecords::info)
                                                             .toList());
                 };
         return value == null ? null : MessageUtil.toVersionPrefixedByteBuffer(VERSION, value);
+    }
+
+    private static TopicPartitionsInfo info(Topic topic) {
+        return new TopicPartitionsInfo()
+                .setTopicId(WireIds.wire(topic.id()))
+                .setTopicName(topic.name())
+                .setPartitions(topic.numbers());
     }
 
     static ShareEntry read(short type, ByteBuffer afterType, @Nullable ByteBuffer value) {
@@ -96,21 +95,26 @@ final class ShareRecords {
                                     member.clientHost(),
                                     member.subscribedTopicNames()));
         }
-        return type == EPOCH
-                ? new ShareEntry.Epoch(
-                        new ShareGroupMetadataKey(key, VERSION).groupId(),
-                        body == null ? null : new ShareGroupMetadataValue(body, version).epoch())
-                : new ShareEntry.Topics(
-                        new ShareGroupStatePartitionMetadataKey(key, VERSION).groupId(),
-                        body == null
-                                ? null
-                                : new ShareGroupStatePartitionMetadataValue(body, version)
-                                        .initializedTopics().stream()
-                                                .map(each ->
-                                                        new Topic(
-                                                                WireIds.java(each.topicId()),
-                                                                each.topicName(),
-                                                                each.partitions().size()))
-                                                .toList());
+
+        if (type == EPOCH) {
+            return new ShareEntry.Epoch(
+                    new ShareGroupMetadataKey(key, VERSION).groupId(),
+                    body == null ? null : new ShareGroupMetadataValue(body, version).epoch());
+        }
+        return new ShareEntry.Topics(
+                new ShareGroupStatePartitionMetadataKey(key, VERSION).groupId(),
+                body == null
+                        ? null
+                        : topics(new ShareGroupStatePartitionMetadataValue(body, version)));
+    }
+
+    private static List<Topic> topics(ShareGroupStatePartitionMetadataValue value) {
+        return value.initializedTopics().stream()
+                .map(each ->
+                        new Topic(
+                                WireIds.java(each.topicId()),
+                                each.topicName(),
+                                each.partitions().size()))
+                .toList();
     }
 }

@@ -253,29 +253,27 @@ public final class QueueAdministration {
         TopicImage found = authorize(call, topic, Operation.READ);
         var _ = existing(call, topic, group);
         orProblem(services.metadata().image().access().queueDeletionRejection(topic, group));
+
         PlanRequest.of(call.request())
                 .confirm(
-                        () ->
-                                new Plan("delete_queue", List.of(target(found, group)))
-                                        .withEffects(() ->
-                                                List.of(
-                                                        deletion(
-                                                                call,
-                                                                "queue " + group,
-                                                                topic,
-                                                                group))),
-                        () -> {
-                            if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
-                                orProblem(
-                                        new Rejection(
-                                                ErrorCode.NON_EMPTY_GROUP,
-                                                "group "
-                                                        + group
-                                                        + " has active members: stop them first"));
-                            }
-                        });
+                        () -> deletionPlan(call, found, group),
+                        () -> requireNoMembers(call, topic, group));
         orProblem(queue(call, topic, group).delete().join());
         call.empty(204);
+    }
+
+    private Plan deletionPlan(HttpCall call, TopicImage topic, String group) {
+        return new Plan("delete_queue", List.of(target(topic, group)))
+                .withEffects(() -> List.of(deletion(call, "queue " + group, topic.name(), group)));
+    }
+
+    private void requireNoMembers(HttpCall call, String topic, String group) {
+        if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
+            orProblem(
+                    new Rejection(
+                            ErrorCode.NON_EMPTY_GROUP,
+                            "group " + group + " has active members: stop them first"));
+        }
     }
 
     /** The effect of deleting the group's progress, with its unfinished records. */

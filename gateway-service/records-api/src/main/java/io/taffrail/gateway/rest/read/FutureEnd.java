@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest.read;
 import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.search.SearchPlan;
 import io.taffrail.gateway.search.SearchProgress;
 import io.taffrail.gateway.stream.StartPosition;
@@ -31,23 +32,27 @@ record FutureEnd(Subscriptions subscriptions, List<Integer> partitions, StopPosi
     /** The range of records written since the previous range. Blocks. */
     CallResult<SearchPlan> nextRange(
             ReadPermission permission, SearchPlan first, SearchProgress earlier) {
-        var from = new StartPosition.At(earlier.next(), true);
-        Isolation isolation = first.isolation();
         return subscriptions
                 .partitions(permission, partitions)
-                .flatMap(all ->
-                        to.resolve(subscriptions, all, isolation)
-                                .flatMap(ends ->
-                                        subscriptions
-                                                .start(all, from, isolation)
-                                                .map(start ->
-                                                        new SearchPlan(
-                                                                start,
-                                                                ends,
-                                                                first.filter(),
-                                                                first.limit() - earlier.found(),
-                                                                first.bytesMax(),
-                                                                isolation,
-                                                                Map.of()))));
+                .flatMap(all -> nextRange(all, first, earlier));
+    }
+
+    private CallResult<SearchPlan> nextRange(
+            List<TopicPartition> all, SearchPlan first, SearchProgress earlier) {
+        var from = new StartPosition.At(earlier.next(), true);
+        Isolation isolation = first.isolation();
+        return to.resolve(subscriptions, all, isolation)
+                .flatMap(ends ->
+                        subscriptions
+                                .start(all, from, isolation)
+                                .map(start ->
+                                        new SearchPlan(
+                                                start,
+                                                ends,
+                                                first.filter(),
+                                                first.limit() - earlier.found(),
+                                                first.bytesMax(),
+                                                isolation,
+                                                Map.of())));
     }
 }

@@ -278,19 +278,9 @@ public final class WebhookEndpoint {
         List<Secret> secrets =
                 QueueEndpoint.body(
                         bodies, call, RotateRequest.class, request -> rotated(before, request));
-        PlanRequest.of(call.request())
-                .confirm(() ->
-                        new Plan(
-                                "rotate_webhook_secret",
-                                List.of(
-                                        target(id, before),
-                                        change(
-                                                "secret_count",
-                                                WebhookSecrets.active(
-                                                                before.secrets(),
-                                                                services.clock().nowMs())
-                                                        .size(),
-                                                secrets.size()))));
+        int active = WebhookSecrets.active(before.secrets(), services.clock().nowMs()).size();
+        var targets = List.of(target(id, before), change("secret_count", active, secrets.size()));
+        PlanRequest.of(call.request()).confirm(() -> new Plan("rotate_webhook_secret", targets));
         Webhook after = before.withSecrets(UUID.randomUUID(), secrets);
         var _ = orProblem(definitions.store(id, after, before, call.caller().caller()));
         send(call, 200, Map.of("secret", secrets.getFirst().text()));
@@ -319,18 +309,17 @@ public final class WebhookEndpoint {
             }
             return;
         }
-        plan.confirm(() ->
-                new Plan("delete_webhook", List.of(target(id, webhook)))
-                        .withEffects(() ->
-                                List.of(
-                                        new QueueAdministration(services)
-                                                .deletion(
-                                                        call,
-                                                        "webhook " + id.name(),
-                                                        id.topic(),
-                                                        id.group()))));
+
+        plan.confirm(() -> deletionPlan(call, id, webhook));
         var _ = orProblem(definitions.delete(webhook, call.caller().caller()));
         call.empty(204);
+    }
+
+    private Plan deletionPlan(HttpCall call, Webhook.Id id, Webhook webhook) {
+        var queues = new QueueAdministration(services);
+        String name = "webhook " + id.name();
+        return new Plan("delete_webhook", List.of(target(id, webhook)))
+                .withEffects(() -> List.of(queues.deletion(call, name, id.topic(), id.group())));
     }
 
     /** The route table checks only the permission on the topic. */

@@ -63,19 +63,15 @@ public final class ShareProtocol {
                             call.replyTo(requested),
                             existing(requested.groupId(), turn)
                                     .flatMap(ShareProtocol::empty)
-                                    .map(group -> {
-                                        setTopics(
-                                                group,
-                                                group.topics.stream()
-                                                        .filter(each ->
-                                                                !requested
-                                                                        .topicIds()
-                                                                        .contains(each.id()))
-                                                        .toList(),
-                                                turn);
-                                        return group.describe();
-                                    }));
+                                    .map(group -> removeTopics(group, requested, turn)));
         }
+    }
+
+    private ShareRequest.Description removeTopics(
+            ShareGroup group, ShareRequest.RemoveTopics request, Turn<GroupEntry> turn) {
+        var kept = group.topics.stream().filter(each -> !request.topicIds().contains(each.id()));
+        setTopics(group, kept.toList(), turn);
+        return group.describe();
     }
 
     /** Returns a rejection if a share group with that id cannot exist, or else null. */
