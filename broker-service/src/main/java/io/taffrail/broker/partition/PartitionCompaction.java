@@ -69,8 +69,7 @@ public final class PartitionCompaction {
         loop.execute(() -> {
             PartitionLog opened = partition.log();
             try {
-                boolean isUsable = opened != null && opened.failure() == null;
-                done.complete(isUsable ? work.on(opened) : null);
+                done.complete(opened != null && opened.failure() == null ? work.on(opened) : null);
             } catch (IOException e) {
                 done.completeExceptionally(e);
             }

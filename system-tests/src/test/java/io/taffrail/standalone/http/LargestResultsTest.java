@@ -203,6 +203,39 @@ class LargestResultsTest {
     }
 
     @Test
+    void stalledRequestsLeaveRoomForHealthChecksAndWrites() throws Exception {
+        URI base = URI.create(node.httpUrl());
+        String host = " HTTP/1.1\r\nHost: localhost\r\n";
+        for (String start :
+                List.of(
+                        "GET /topics" + host,
+                        "GET /topics/plain/records?from=latest&wait=60" + host + "\r\n")) {
+            List<Socket> stalled = new ArrayList<>();
+            try {
+                for (int i = start.contains("wait") ? 900 : 2_500; i > 0; i--) {
+                    stalled.add(new Socket(base.getHost(), base.getPort()));
+                    stalled.getLast().getOutputStream().write(start.getBytes(UTF_8));
+                }
+                var ready = HttpRequest.newBuilder(base.resolve("/ready"));
+                var write =
+                        HttpRequest.newBuilder(base.resolve("/topics/beside-stalled/records"))
+                                .POST(HttpRequest.BodyPublishers.ofString("1"));
+                for (var request : List.of(ready, write)) {
+                    var response =
+                            http.send(
+                                    request.timeout(Duration.ofSeconds(20)).build(),
+                                    HttpResponse.BodyHandlers.ofString());
+                    assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+                }
+            } finally {
+                for (Socket each : stalled) {
+                    each.close();
+                }
+            }
+        }
+    }
+
+    @Test
     void manyOpenStreamsAndLongSocketMessagesLeaveTheNodeUp() throws Exception {
         URI base = URI.create(node.httpUrl());
         List<Socket> streams = new ArrayList<>();

@@ -24,6 +24,7 @@ import io.taffrail.gateway.tomcat.DiscardTimeoutValve;
 import io.taffrail.gateway.tomcat.GatewayHttpProtocol;
 import io.taffrail.gateway.tomcat.HeaderLimitValve;
 import io.taffrail.gateway.tomcat.PlaintextValve;
+import io.taffrail.gateway.tomcat.RequestShareValve;
 import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.protocol.access.AuditTrail;
 import io.taffrail.protocol.server.NetworkWarning;
@@ -124,7 +125,8 @@ public class GatewayWebConfiguration {
         int connectionsMax = FileDescriptorLimits.ofProcess().connections(sockets.max());
         return factory -> {
             factory.setProtocol(GatewayHttpProtocol.class.getName());
-            factory.addEngineValves(new HeaderLimitValve(), new DiscardTimeoutValve());
+            factory.addEngineValves(
+                    new HeaderLimitValve(), new DiscardTimeoutValve(), new RequestShareValve());
             factory.addConnectorCustomizers(connector -> {
                 // Group names may contain slashes, which are encoded in a path as %2F and %5C.
                 connector.setEncodedSolidusHandling("passthrough");

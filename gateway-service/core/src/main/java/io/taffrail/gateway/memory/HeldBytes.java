@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeldBytes implements AutoCloseable {
 
-    /** The number of bytes that are kept on the heap and not counted. */
+    /** The number of bytes of a request or response that are kept on the heap and not counted. */
     public static final int FIRST_BYTES = 16 * 1024;
 
+    private final int heapBytesMax;
     private final MemoryBudget budget;
     private final ChunkPool source;
     private final List<Chunk> chunks = new ArrayList<>(4);
@@ -32,7 +33,8 @@ public final class HeldBytes implements AutoCloseable {
     private @Nullable ReservedMemory reservation;
     private long size;
 
-    HeldBytes(MemoryBudget budget, ChunkPool source) {
+    HeldBytes(MemoryBudget budget, ChunkPool source, int heapBytesMax) {
+        this.heapBytesMax = heapBytesMax;
         this.budget = budget;
         this.source = source;
     }
@@ -88,8 +90,8 @@ public final class HeldBytes implements AutoCloseable {
     public void append(byte[] bytes, int from, int length) {
         int done = 0;
         while (done < length) {
-            if (size < FIRST_BYTES) {
-                int count = (int) Math.min(length - done, FIRST_BYTES - size);
+            if (size < heapBytesMax) {
+                int count = (int) Math.min(length - done, heapBytesMax - size);
                 appendToFirst(bytes, from + done, count);
                 done += count;
             } else {
@@ -106,14 +108,14 @@ public final class HeldBytes implements AutoCloseable {
     private void appendToFirst(byte[] bytes, int from, int length) {
         int end = (int) size + length;
         if (end > first.length) {
-            first = Arrays.copyOf(first, Math.min(FIRST_BYTES, Math.max(end, 2 * first.length)));
+            first = Arrays.copyOf(first, Math.min(heapBytesMax, Math.max(end, 2 * first.length)));
         }
         System.arraycopy(bytes, from, first, (int) size, length);
         size = end;
     }
 
     public byte at(long position) {
-        return position < FIRST_BYTES
+        return position < heapBytesMax
                 ? first[(int) position]
                 : chunkAt(position).get(ValueLayout.JAVA_BYTE, offsetInChunk(position));
     }
@@ -123,8 +125,8 @@ public final class HeldBytes implements AutoCloseable {
         while (done < length) {
             long position = from + done;
             int count;
-            if (position < FIRST_BYTES) {
-                count = (int) Math.min(length - done, FIRST_BYTES - position);
+            if (position < heapBytesMax) {
+                count = (int) Math.min(length - done, heapBytesMax - position);
                 System.arraycopy(first, (int) position, to, at + done, count);
             } else {
                 int offset = offsetInChunk(position);
@@ -218,15 +220,15 @@ public final class HeldBytes implements AutoCloseable {
         }
     }
 
-    private static long chunksBeyondFirst(long bytes) {
-        return Math.ceilDiv(Math.max(0, bytes - FIRST_BYTES), CHUNK_BYTES);
+    private long chunksBeyondFirst(long bytes) {
+        return Math.ceilDiv(Math.max(0, bytes - heapBytesMax), CHUNK_BYTES);
     }
 
-    private static int chunkIndex(long position) {
-        return Math.toIntExact((position - FIRST_BYTES) / CHUNK_BYTES);
+    private int chunkIndex(long position) {
+        return Math.toIntExact((position - heapBytesMax) / CHUNK_BYTES);
     }
 
-    private static int offsetInChunk(long position) {
-        return (int) ((position - FIRST_BYTES) % CHUNK_BYTES);
+    private int offsetInChunk(long position) {
+        return (int) ((position - heapBytesMax) % CHUNK_BYTES);
     }
 }

@@ -52,7 +52,12 @@ public final class RequestMemory {
 
     /** A buffer for a request body or a page of records. */
     public HeldBytes hold() {
-        return new HeldBytes(held, chunks);
+        return new HeldBytes(held, chunks, HeldBytes.FIRST_BYTES);
+    }
+
+    /** A buffer in which every byte is counted, because sockets far outnumber requests. */
+    public HeldBytes holdMessage() {
+        return new HeldBytes(held, chunks, 0);
     }
 
     /** The budget of {@link #hold}. */

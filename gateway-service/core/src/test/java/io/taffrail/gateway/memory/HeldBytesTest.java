@@ -16,10 +16,21 @@ class HeldBytesTest {
     private final MemoryBudget budget = new MemoryBudget(10 << 20, 1024, 1, 0);
 
     @Test
+    void everyByteOfASocketMessageIsCounted() {
+        var memory = new RequestMemory(64 << 20);
+        try (HeldBytes held = memory.holdMessage()) {
+            held.append(new byte[] {1, 2}, 0, 2);
+            assertThat(memory.takenBytes()).isPositive();
+            assertThat(held.toArray()).containsExactly(1, 2);
+        }
+        assertThat(memory.takenBytes()).isZero();
+    }
+
+    @Test
     void bytesAreReadBackUnchanged() throws IOException {
         byte[] bytes = new byte[LENGTH];
         new Random(1).nextBytes(bytes);
-        try (var held = new HeldBytes(budget, new ChunkPool(0))) {
+        try (var held = new HeldBytes(budget, new ChunkPool(0), HeldBytes.FIRST_BYTES)) {
             for (int at = 0; at < LENGTH; at += 9_999) {
                 held.append(bytes, at, Math.min(9_999, LENGTH - at));
             }
@@ -36,7 +47,7 @@ class HeldBytesTest {
 
     @Test
     void bytesAreCountedUntilTheBufferIsClosed() throws InterruptedException {
-        try (var held = new HeldBytes(budget, new ChunkPool(0))) {
+        try (var held = new HeldBytes(budget, new ChunkPool(0), HeldBytes.FIRST_BYTES)) {
             held.append(new byte[HeldBytes.FIRST_BYTES], 0, HeldBytes.FIRST_BYTES);
             assertThat(budget.takenBytes()).isZero();
             assertThat(held.reserve(LENGTH)).isNull();

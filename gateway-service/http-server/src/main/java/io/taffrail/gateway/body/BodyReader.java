@@ -294,7 +294,7 @@ public final class BodyReader {
      */
     public final class Message implements AutoCloseable {
 
-        private final HeldBytes held = memory.hold();
+        private final HeldBytes held = memory.holdMessage();
         private final ArrivingBody body;
 
         private Message(long expectedBytes) {

@@ -2,8 +2,11 @@ package io.taffrail.gateway.tomcat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.apache.coyote.Processor;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SocketBufferHandler;
@@ -17,18 +20,21 @@ final class GatewayEndpoint extends NioEndpoint {
     /** Tomcat's buffers take half of this for each request, before any servlet can reject it. */
     private static final int HEAP_PER_REQUEST = 320 * 1024;
 
+    static final int REQUESTS_MAX =
+            Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_PER_REQUEST, 100, Integer.MAX_VALUE);
+
+    private static final int INCOMPLETE_MAX = REQUESTS_MAX / 4;
+
     private static final long WAIT_SECONDS = 25;
 
     private static final byte[] OVERLOADED =
             "HTTP/1.1 503 \r\nRetry-After: 1\r\nConnection: close\r\n\r\ntoo many requests are in progress: retry, add gateways, or increase TAFFRAIL_HEAP\n"
                     .getBytes(StandardCharsets.US_ASCII);
 
-    private final Semaphore requests =
-            new Semaphore(
-                    Math.clamp(
-                            Runtime.getRuntime().maxMemory() / HEAP_PER_REQUEST,
-                            100,
-                            Integer.MAX_VALUE));
+    private final Semaphore requests = new Semaphore(REQUESTS_MAX);
+
+    /** Connections with incomplete headers, oldest first. They hold buffers without a permit. */
+    private final SequencedSet<SocketWrapperBase<NioChannel>> incomplete = new LinkedHashSet<>();
 
     private volatile boolean acceptsPlaintext;
 
@@ -55,18 +61,51 @@ final class GatewayEndpoint extends NioEndpoint {
         return new SocketProcessor(connection, firstEvent) {
             @Override
             protected void doRun() {
-                // WebSockets and streams already have a processor, and limits of their own.
-                if (event != SocketEvent.OPEN_READ || socketWrapper.getCurrentProcessor() != null) {
+                boolean wasIncomplete = hasRequest(socketWrapper);
+                // WebSockets and streams have another processor, and limits of their own.
+                boolean needsPermit =
+                        event == SocketEvent.OPEN_READ
+                                && (wasIncomplete || socketWrapper.getCurrentProcessor() == null);
+                if (needsPermit && !awaitTurn(socketWrapper)) {
+                    return;
+                }
+                // Tomcat clears the field when the run ends.
+                SocketWrapperBase<NioChannel> running = socketWrapper;
+                try {
+                    if (wasIncomplete) {
+                        synchronized (incomplete) {
+                            incomplete.remove(running);
+                        }
+                    }
                     super.doRun();
-                } else if (awaitTurn(socketWrapper)) {
-                    try {
-                        super.doRun();
-                    } finally {
+                    if (hasRequest(running)) {
+                        addIncomplete(running);
+                    }
+                } finally {
+                    if (needsPermit) {
                         requests.release();
                     }
                 }
             }
         };
+    }
+
+    private static boolean hasRequest(SocketWrapperBase<NioChannel> connection) {
+        return connection.getCurrentProcessor() instanceof Processor processor
+                && !processor.isUpgrade()
+                && !processor.isAsync();
+    }
+
+    /** Closes the oldest such connection if there are too many. */
+    private void addIncomplete(SocketWrapperBase<NioChannel> connection) {
+        SocketWrapperBase<NioChannel> oldest;
+        synchronized (incomplete) {
+            incomplete.add(connection);
+            oldest = incomplete.size() > INCOMPLETE_MAX ? incomplete.removeFirst() : null;
+        }
+        if (oldest != null) {
+            oldest.processSocket(SocketEvent.ERROR, true);
+        }
     }
 
     /** Closes the connection if its request has waited for too long. */

@@ -10,9 +10,14 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
 final class ConnectionOutput implements SocketOutput {
 
     private final SocketWrapperBase<?> connection;
+    private final Runnable releaseInput;
 
-    ConnectionOutput(SocketWrapperBase<?> connection) {
+    /**
+     * @param releaseInput runs after a disconnect, when no thread is reading
+     */
+    ConnectionOutput(SocketWrapperBase<?> connection, Runnable releaseInput) {
         this.connection = connection;
+        this.releaseInput = releaseInput;
     }
 
     @Override
@@ -38,5 +43,14 @@ final class ConnectionOutput implements SocketOutput {
     @Override
     public void disconnect() {
         connection.close();
+        // Tomcat does not report this close to the handler. The caller may be the reading thread.
+        Thread.startVirtualThread(() -> {
+            connection.getLock().lock();
+            try {
+                releaseInput.run();
+            } finally {
+                connection.getLock().unlock();
+            }
+        });
     }
 }

@@ -69,7 +69,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         plan = null;
         var socket =
                 new Socket(
-                        new ConnectionOutput(wrapper),
+                        new ConnectionOutput(wrapper, this::releaseMessage),
                         prepared.sockets().context(prepared.clock()));
         Session session = prepared.session().apply(socket);
         socket.onWritable(session::onWritable);
@@ -184,6 +184,12 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         now.reader().close();
         byte[] rest = now.reader().rest();
         return !skipped.skipToClose(rest, 0, rest.length);
+    }
+
+    private void releaseMessage() {
+        if (active != null) {
+            active.reader().close();
+        }
     }
 
     private static void end(Active now) {

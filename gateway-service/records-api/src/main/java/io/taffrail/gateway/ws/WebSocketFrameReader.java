@@ -19,7 +19,7 @@ final class WebSocketFrameReader {
     private static final int MASKED = 0x80;
     private static final int OPCODE = 0x0f;
     private static final int CONTINUATION = 0;
-    private static final int TEXT = 1;
+
     private static final int BINARY = 2;
     private static final int CLOSE = 8;
     private static final int PING = 9;
@@ -29,7 +29,7 @@ final class WebSocketFrameReader {
     private static final int KEEP_BYTES_MAX = 1024;
 
     /** A frame up to this size waits for its rest in the input buffer. */
-    private static final int SHORT_BYTES = 4096;
+    private static final int SHORT_BYTES = 1024;
 
     private static final byte[] NOTHING = {};
 
@@ -95,8 +95,8 @@ final class WebSocketFrameReader {
             filled -= position;
             position = 0;
         }
-        if (filled == 0 && input.length > KEEP_BYTES_MAX) {
-            input = NOTHING;
+        if (input.length > KEEP_BYTES_MAX) {
+            input = filled == 0 ? NOTHING : Arrays.copyOf(input, filled);
         }
     }
 
