@@ -32,7 +32,8 @@ public enum Manual {
             "guides/cloudevents.md",
             "guides/browsers.md",
             "reference/admin-api.md",
-            "reference/dashboard-api.md"),
+            "reference/dashboard-api.md",
+            "tutorial.md"),
     COMMANDS(
             "guides/topics.md",
             "guides/command-line.md",
