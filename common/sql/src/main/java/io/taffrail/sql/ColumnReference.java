@@ -29,6 +29,8 @@ record ColumnReference(
         TYPED,
         /** Typed, and compared or sorted without a cast. */
         COMPARED,
+        /** Added to a typed use whose result depends on the order of the values. */
+        ORDERED,
         /** The document of a JSON operator or function. */
         JSON,
         /** Part of an expression or subquery whose result is such a document. */

@@ -239,7 +239,10 @@ final class ColumnReferences {
         Usage usage = operands(node);
         for (JsonNode part : node) {
             boolean isSelected = part == node.path("select_list");
+            int position = 0;
             for (JsonNode each : part.isArray() ? part : List.of(part)) {
+                position++;
+                int first = all.size();
                 if (!isSelected) {
                     visit(each, each == document ? Usage.JSON : usage, select);
                 } else if (node == outermost) {
@@ -250,8 +253,35 @@ final class ColumnReferences {
                             lowerCase(each.path("alias")).isEmpty() ? Usage.PASSED : Usage.TYPED,
                             select);
                 }
+                boolean isOrdered =
+                        isSelected ? isSortKey(node, each, position) : dependsOnOrder(node);
+                if (isOrdered && all.size() == first + 1 && isPath(each)) {
+                    all.add(all.getLast().with(all.getLast().column(), Usage.ORDERED));
+                }
             }
         }
+    }
+
+    private static boolean isPath(JsonNode node) {
+        return node.path("type").asString("").matches("COLUMN_REF|(STRUCT|ARRAY)_EXTRACT");
+    }
+
+    private static boolean dependsOnOrder(JsonNode node) {
+        return node.has("null_order")
+                || COMPARING.contains(lowerCase(node.path("function_name")))
+                || node.path("type").asString("").matches("COMPARE_\\w*(THAN|BETWEEN)\\w*");
+    }
+
+    /** Whether a query sorts by the position or alias of that result column. */
+    private static boolean isSortKey(JsonNode select, JsonNode column, int position) {
+        String alias = lowerCase(column.path("alias"));
+        return select.path("modifiers").findValues("expression").stream()
+                .anyMatch(key ->
+                        key.path("value").path("value").asInt(0) == position
+                                || key.path("class").asString("").equals("STAR")
+                                || (!alias.isEmpty()
+                                        && alias.equals(
+                                                lowerCase(key.path("column_names").path(0)))));
     }
 
     /** Whether it may sort by a result column's position or alias. */

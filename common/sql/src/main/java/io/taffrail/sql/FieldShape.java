@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ final class FieldShape {
     /** In an object with more fields, the names are data rather than structure. */
     private static final int FIELDS_MAX = 1_000;
 
+    /** With a decimal point or comma. Leading zeros suggest a code, which sorts well as text. */
+    private static final Pattern NUMBER_TEXT = Pattern.compile("[-+]?(0|[1-9]\\d*)([.,]\\d+)*");
+
     private final int depth;
 
     /** Whether the newest schema decides what kind of value this is. */
@@ -48,6 +52,9 @@ final class FieldShape {
     boolean hasLongInteger;
     boolean hasSchemaText;
     boolean hasNanos;
+
+    private boolean hasNumberText;
+    private boolean hasOtherText;
 
     /** The JSON names of Protobuf fields, by their declared names. */
     final Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -192,6 +199,10 @@ final class FieldShape {
                 value instanceof RawJsonValue number
                         && Scalars.isRounded(number.text(), SqlValueType.ANY);
         hasNanos |= value instanceof String text && SqlTimes.hasNanos(text);
+        if (value instanceof String text && !text.isEmpty() && !hasOtherText) {
+            hasNumberText = text.length() < 40 && NUMBER_TEXT.matcher(text).matches();
+            hasOtherText = !hasNumberText;
+        }
         addApparent(value instanceof String text ? SqlTimes.typeOf(text) : type);
         if (written instanceof Scalar own && isKnown(own)) {
             hasSchemaText |= own.kind() == Kind.TEXT;
@@ -234,6 +245,8 @@ final class FieldShape {
         hasMixedScalars |= other.hasMixedScalars;
         hasSchemaText |= other.hasSchemaText;
         hasNanos |= other.hasNanos;
+        hasNumberText |= other.hasNumberText;
+        hasOtherText |= other.hasOtherText;
         objects += other.objects;
         fieldValues += other.fieldValues;
         if (other.fields != null) {
@@ -247,6 +260,11 @@ final class FieldShape {
         if (other.mapValues != null) {
             mapValues().absorb(other.mapValues);
         }
+    }
+
+    /** Whether its values are strings that all look like numbers, as in an imported CSV file. */
+    boolean isNumberText() {
+        return hasNumberText && !hasOtherText && SqlValueType.TEXT.equals(scalar);
     }
 
     /** How many kinds of value it has, out of scalar, object, list and map. */

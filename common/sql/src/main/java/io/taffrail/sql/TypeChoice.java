@@ -82,6 +82,9 @@ final class TypeChoice {
             warnings.add(Warnings.mixedTypes(path));
             return !isNested && isScalar || isText(use) ? SqlValueType.TEXT : SqlValueType.JSON;
         }
+        if (use.is(Usage.ORDERED) && shape.isNumberText()) {
+            warnings.add(Warnings.numbersAsText(path));
+        }
         if (shape.scalar != null) {
             return scalar(path, shape, shape.scalar, use, isNested);
         }

@@ -63,6 +63,11 @@ final class Warnings {
                 + " has values of different types, which are compared as text. To compare numbers, use try_cast(… AS DOUBLE).";
     }
 
+    static String numbersAsText(String path) {
+        return "%s has numbers that are stored as text, so '9' sorts after '10'. To compare them as numbers, use try_cast(%<s AS DOUBLE)."
+                .formatted(path);
+    }
+
     static String listIndex(String path) {
         return "%s[1] is the first element of the list. To count from 0 as JSON does, use %<s->0."
                 .formatted(path);

@@ -99,6 +99,37 @@ class SqlColumnsTest {
     }
 
     @Test
+    void orderingNumbersThatAreStoredAsTextGivesAWarning() {
+        topics.with(
+                "sheet",
+                "{\"amount\":\"1250.50\",\"name\":\"a\",\"zip\":\"01234\"}",
+                "{\"amount\":\"9.99\",\"name\":\"7\",\"zip\":\"56789\"}");
+        for (String statement :
+                List.of(
+                        "SELECT max(amount) FROM sheet",
+                        "SELECT * FROM sheet ORDER BY amount",
+                        "SELECT name, amount FROM sheet ORDER BY 2 DESC",
+                        "SELECT amount AS a FROM sheet ORDER BY a",
+                        "SELECT name FROM sheet WHERE amount > '100'",
+                        "SELECT name FROM sheet WHERE amount BETWEEN '1' AND '2'")) {
+            assertThat(EngineOfTests.lines(topics, statement))
+                    .as(statement)
+                    .last()
+                    .asString()
+                    .startsWith("sheet: amount has numbers that are stored as text");
+        }
+        for (String statement :
+                List.of(
+                        "SELECT max(try_cast(amount AS DOUBLE)), max(name), min(zip) FROM sheet",
+                        "SELECT name, amount FROM sheet ORDER BY 1",
+                        "SELECT name FROM sheet WHERE amount = '9.99'")) {
+            assertThat(EngineOfTests.lines(topics, statement))
+                    .as(statement)
+                    .noneMatch(line -> line.startsWith("sheet:"));
+        }
+    }
+
+    @Test
     void binaryDataIsInBase64() {
         topics.with("bits", () -> LongStream.range(0, 1).mapToObj(i -> binary(i)));
 
