@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.DateTimeException;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +131,7 @@ final class ProduceCommand implements Callable<Integer> {
     private @Nullable CsvInput csv;
 
     private TopicRecords records = TopicRecords.PLAIN;
+    private boolean hasWarned;
 
     @Override
     public Integer call() throws IOException {
@@ -145,7 +147,12 @@ final class ProduceCommand implements Callable<Integer> {
             }
         }
         boolean isCompressed = !compression.equals("none");
-        Sink check = (record, place) -> target.check(record, isCompressed, place);
+        long nowMs = Clock.systemUTC().millis();
+        Sink check =
+                (record, place) -> {
+                    target.check(record, isCompressed, place);
+                    warnOnce(hasWarned ? null : target.expiryWarning(record, place, nowMs));
+                };
         if (dryRun) {
             var count = new AtomicLong();
             readAll(check, _ -> count.incrementAndGet());
@@ -172,6 +179,13 @@ final class ProduceCommand implements Callable<Integer> {
             report(sender.last(), sender.acknowledged());
         }
         return 0;
+    }
+
+    private void warnOnce(@Nullable String warning) {
+        if (warning != null) {
+            System.err.println(warning);
+            hasWarned = true;
+        }
     }
 
     private void requireCompatibleOptions() {

@@ -4,6 +4,8 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Permissions;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param partitionCount 0 if the first record creates the topic and the count is unknown
  * @param batchBytesMax the topic's max.message.bytes, or the default if the user may not read it
+ * @param retentionMs the age at which a record's own timestamp expires it; -1 if never, or unknown
  */
-record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolean isCompacted) {
+record ProduceTarget(
+        String topic,
+        int partitionCount,
+        int batchBytesMax,
+        boolean isCompacted,
+        long retentionMs) {
 
     static final int DEFAULT_BATCH_BYTES_MAX = 1_048_588;
 
@@ -55,7 +63,8 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
                     topic,
                     partitionCount(validated, topic),
                     bytes(broker.get("message.max.bytes")),
-                    false);
+                    false,
+                    retentionMs(settings(validated, topic)));
         }
         Permissions.require(described, AclOperation.WRITE);
         Map<String, String> settings = AdminView.topicSettings(admin, topic);
@@ -63,7 +72,40 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
                 topic,
                 described.partitions().size(),
                 bytes(settings.get("max.message.bytes")),
-                settings.getOrDefault("cleanup.policy", "").contains("compact"));
+                settings.getOrDefault("cleanup.policy", "").contains("compact"),
+                retentionMs(settings));
+    }
+
+    private static Map<String, String> settings(CreateTopicsResult validated, String topic) {
+        Map<String, String> settings = new HashMap<>();
+        try {
+            Futures.get(validated.config(topic))
+                    .entries()
+                    .forEach(each -> settings.put(each.name(), each.value()));
+        } catch (KafkaException unknown) {
+            return Map.of();
+        }
+        return settings;
+    }
+
+    private static long retentionMs(Map<String, String> settings) {
+        boolean expiresByTimestamp =
+                settings.getOrDefault("cleanup.policy", "").contains("delete")
+                        && !"LogAppendTime".equals(settings.get("message.timestamp.type"));
+        return expiresByTimestamp
+                ? Long.parseLong(settings.getOrDefault("retention.ms", "-1").strip())
+                : -1;
+    }
+
+    /** A warning if retention would delete the record at its next check, or null. */
+    @Nullable String expiryWarning(
+            ProducerRecord<byte[], byte[]> record, String place, long nowMs) {
+        Long timestamp = record.timestamp();
+        if (timestamp == null || retentionMs < 0 || timestamp >= nowMs - retentionMs) {
+            return null;
+        }
+        return "warning: %s has the timestamp %s, which is beyond the retention of topic %s (retention.ms=%d). Such records can be deleted within minutes. To keep them, run `taffrail topic alter %3$s -c retention.ms=-1`."
+                .formatted(place, Instant.ofEpochMilli(timestamp), topic, retentionMs);
     }
 
     private static int partitionCount(CreateTopicsResult validated, String topic) {

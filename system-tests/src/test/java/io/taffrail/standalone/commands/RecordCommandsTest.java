@@ -214,6 +214,16 @@ class RecordCommandsTest {
     }
 
     @Test
+    void anImportWarnsOnceOfRecordsThatRetentionWillDelete() {
+        String old = "{\"value\":\"v\",\"timestamp\":1500000000000}\n".repeat(2);
+        assertThat(run(old, "produce", topic, "--records", "--dry-run").output())
+                .as("a topic that would be created")
+                .containsOnlyOnce("beyond the retention of topic " + topic);
+        create(topic, "-c", "retention.ms=-1");
+        assertThat(run(old, "produce", topic, "--records").output()).doesNotContain("retention");
+    }
+
+    @Test
     void anImportThatCannotBePreservedIsRejected() {
         assertThat(
                         run(
