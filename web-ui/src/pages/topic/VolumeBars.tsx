@@ -8,7 +8,7 @@ import { Failure, failureOf } from "../../design/Pending";
 import { plural } from "../../format/numbers";
 import { clock, dateTime, day } from "../../format/times";
 import styles from "./Records.module.css";
-import { chosenStretch, namedSpan, SPAN_DEFAULT, SPAN_NAMES, volumeQuery } from "./volumeSpan";
+import { selectedRange, namedSpan, SPAN_DEFAULT, SPAN_NAMES, volumeQuery } from "./volumeSpan";
 
 const route = getRouteApi("/topics/$topic/records");
 
@@ -37,7 +37,7 @@ export function VolumeBars({ topic }: { topic: string }) {
         <Bars
           volume={volume.data}
           onChoose={(one, other) => {
-            const chosen = chosenStretch(volume.data, one, other);
+            const chosen = selectedRange(volume.data, one, other);
             void navigate({ search: (old) => ({ ...old, from: chosen.from, to: chosen.to, live: undefined, span: chosen.span ?? old.span }) });
           }}
         />

@@ -33,7 +33,7 @@ const ZOOM_MS_MIN = 1_000;
  * The result of dragging over bars: read that range, and zoom in unless it is very short. A single bar is only a start
  * position.
  */
-export function chosenStretch(volume: Volume, one: number, other: number): { from: string; to: string | undefined; span: string | undefined } {
+export function selectedRange(volume: Volume, one: number, other: number): { from: string; to: string | undefined; span: string | undefined } {
   const [first, last] = one <= other ? [one, other] : [other, one];
   const fromMs = volume.fromMs + first * volume.bucketMs;
   const toMs = volume.fromMs + (last + 1) * volume.bucketMs;

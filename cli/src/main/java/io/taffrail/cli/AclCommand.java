@@ -4,10 +4,10 @@ import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.access.AclPreset;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ final class AclCommand {
                                 + " 10.0.0.0/8 (default: any host).")
         private String host = "*";
 
-        @Mixin private Planned planned = new Planned();
+        @Mixin private DryRunOptions planned = new DryRunOptions();
 
         @Option(
                 names = "--deny",
@@ -230,7 +230,7 @@ final class AclCommand {
                             .filter(acl -> user == null || AclChecks.isOf(acl, user))
                             .sorted(Comparator.comparing(AclBinding::toString))
                             .toList();
-            print(as, found, new Planned());
+            print(as, found, new DryRunOptions());
         }
         return 0;
     }
@@ -309,7 +309,7 @@ final class AclCommand {
                 .toList();
     }
 
-    private static void print(Output as, Collection<AclBinding> acls, Planned planned) {
+    private static void print(Output as, Collection<AclBinding> acls, DryRunOptions planned) {
         as.list(
                 acls,
                 each -> planned.json(json(each)),

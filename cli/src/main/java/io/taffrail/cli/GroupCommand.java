@@ -3,10 +3,10 @@ package io.taffrail.cli;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.OffsetToken;
@@ -195,7 +195,7 @@ final class GroupCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "GROUP", arity = "1..*", description = "The group ids.")
                     List<String> groups,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
         try (Admin admin = on.admin()) {

@@ -1,10 +1,10 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.PlannedPartition;
 import io.taffrail.plan.Position;
@@ -64,7 +64,7 @@ final class GroupResetCommand implements Callable<Integer> {
     @Option(names = "--execute", description = "Apply the changes.")
     private boolean execute;
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
     public Integer call() {

@@ -3,9 +3,9 @@ package io.taffrail.cli;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
@@ -68,7 +68,7 @@ final class TopicAlterCommand implements Callable<Integer> {
             description = "Reset a setting to its default. Repeatable.")
     private List<String> unset = new ArrayList<>();
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     /**
      * @param after null for the cluster's default
@@ -153,12 +153,12 @@ final class TopicAlterCommand implements Callable<Integer> {
                 : String.join(" or ", topic.inheritedValues(entry));
     }
 
-    private void alter(Admin admin, boolean onlyCheck)
+    private void alter(Admin admin, boolean validateOnly)
             throws ExecutionException, InterruptedException {
         if (partitions != null) {
             admin.createPartitions(
                             Map.of(topic, NewPartitions.increaseTo(partitions)),
-                            new CreatePartitionsOptions().validateOnly(onlyCheck))
+                            new CreatePartitionsOptions().validateOnly(validateOnly))
                     .all()
                     .get();
         }
@@ -175,10 +175,10 @@ final class TopicAlterCommand implements Callable<Integer> {
                 Futures.get(
                         admin.incrementalAlterConfigs(
                                         Map.of(resource(), operations),
-                                        new AlterConfigsOptions().validateOnly(onlyCheck))
+                                        new AlterConfigsOptions().validateOnly(validateOnly))
                                 .all());
             } catch (KafkaException e) {
-                throw onlyCheck || partitions == null
+                throw validateOnly || partitions == null
                         ? e
                         : new CommandFailure(
                                 "The partitions were added, but the settings were not changed: "

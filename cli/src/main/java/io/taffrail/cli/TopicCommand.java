@@ -1,10 +1,10 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
@@ -118,7 +118,7 @@ final class TopicCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
                     List<String> topics,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
         try (Admin admin = on.admin()) {

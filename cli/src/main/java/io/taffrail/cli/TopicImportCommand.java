@@ -1,9 +1,9 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ final class TopicImportCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The file to import, or - for standard input.")
     private String file = "";
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -1,10 +1,10 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.ProtectedTopics;
@@ -59,7 +59,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
             description = "Only these partitions, separated by commas.")
     private @Nullable Set<Integer> partitions;
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     /** Whether compaction may have removed some of the records between two offsets. */
     private boolean mayBeFewer;

@@ -4,12 +4,12 @@ import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Plan;
 import java.io.Console;
@@ -77,7 +77,7 @@ final class UserCommand {
     int add(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException, IOException {
         return alter(
@@ -94,7 +94,7 @@ final class UserCommand {
     int setPassword(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException, IOException {
         return alter(
@@ -149,7 +149,7 @@ final class UserCommand {
     int delete(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Option(
                             names = "--force",
                             description =
@@ -182,7 +182,7 @@ final class UserCommand {
      * deleting the caller can lock the caller out.
      */
     private static int deletePassword(
-            TargetCluster on, Output as, Planned planned, boolean isForced, String user)
+            TargetCluster on, Output as, DryRunOptions planned, boolean isForced, String user)
             throws ExecutionException, InterruptedException {
         if (!isForced && CommandConfig.current().user().equals(Optional.of(user))) {
             throw new CommandFailure(
@@ -212,7 +212,7 @@ final class UserCommand {
     private static int alter(
             TargetCluster on,
             Output as,
-            Planned planned,
+            DryRunOptions planned,
             String user,
             List<UserScramCredentialAlteration> changes,
             String intended,
@@ -246,7 +246,7 @@ final class UserCommand {
         return report(as, planned, user, dryRun ? intended : done);
     }
 
-    private static int report(Output as, Planned planned, String user, String result) {
+    private static int report(Output as, DryRunOptions planned, String user, String result) {
         as.print(
                 planned.json(Map.of("user", user, "dry_run", planned.isDryRun())),
                 user + " " + result);

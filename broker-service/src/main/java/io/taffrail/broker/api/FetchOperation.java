@@ -167,10 +167,10 @@ final class FetchOperation {
             boolean isAllowed = isAllowed(access, position.key, found);
             outcome.isPartlyDenied |= !isAllowed;
             Partition partition = isAllowed ? found : null;
-            boolean isHeldBack =
+            boolean isQuotaExceeded =
                     isThrottled(position, partition) && throttle.isLeaderQuotaExhausted();
-            outcome.isThrottled |= isHeldBack;
-            boolean minOneBatch = outcome.bytes == 0 && !isHeldBack && quotaBytes > 0;
+            outcome.isThrottled |= isQuotaExceeded;
+            boolean minOneBatch = outcome.bytes == 0 && !isQuotaExceeded && quotaBytes > 0;
             if (partition != null) {
                 position.watch(partition, reader.isReplica());
             }
@@ -184,7 +184,7 @@ final class FetchOperation {
                                     : isAllowed
                                             ? missing(position.key)
                                             : Errors.TOPIC_AUTHORIZATION_FAILED,
-                            isHeldBack
+                            isQuotaExceeded
                                     ? 0
                                     : Math.max(0, Math.min(left, requested.partitionMaxBytes())),
                             minOneBatch,
@@ -194,7 +194,7 @@ final class FetchOperation {
             left = bytes > 0 && --partitionsLeft == 0 ? 0 : left - bytes;
             // As in Kafka, fetch.min.bytes is compared with the available bytes, not with those
             // that fit.
-            long available = isHeldBack ? 0 : partitionRead.availableBytes();
+            long available = isQuotaExceeded ? 0 : partitionRead.availableBytes();
             availableBytes +=
                     available == LogSlice.MORE_SEGMENTS
                             ? Integer.MAX_VALUE

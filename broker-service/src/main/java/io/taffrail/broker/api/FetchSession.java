@@ -44,9 +44,8 @@ final class FetchSession {
         private volatile @Nullable Partition watched;
         private long sentHighWatermark = -1;
         private long sentLogStartOffset = -1;
-        private final GrowthWatch records = new GrowthWatch(() -> onGrown(this, true));
-        private final GrowthWatch highWatermark =
-                new GrowthWatch(() -> onGrown(this, hasReaders()));
+        private final FetchWatch records = new FetchWatch(() -> onGrown(this, true));
+        private final FetchWatch highWatermark = new FetchWatch(() -> onGrown(this, hasReaders()));
 
         Position(Key key, FetchPartition requested) {
             this.key = key;

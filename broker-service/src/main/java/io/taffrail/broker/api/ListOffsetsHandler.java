@@ -148,7 +148,9 @@ final class ListOffsetsHandler implements ApiHandler {
                 isolationLevel == READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
         try {
             long timestamp = requested.timestamp();
-            if (!view.isSettled() && timestamp != EARLIEST && timestamp != EARLIEST_LOCAL) {
+            if (!view.isHighWatermarkCurrent()
+                    && timestamp != EARLIEST
+                    && timestamp != EARLIEST_LOCAL) {
                 // A previous leader may have exposed more, and the end offset must not appear to
                 // decrease.
                 return Errors.OFFSET_NOT_AVAILABLE;

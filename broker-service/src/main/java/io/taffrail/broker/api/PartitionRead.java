@@ -6,8 +6,8 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.ReplicaRead;
-import io.taffrail.broker.partition.ReplicaRead.Agrees;
 import io.taffrail.broker.partition.ReplicaRead.Diverges;
+import io.taffrail.broker.partition.ReplicaRead.Matches;
 import io.taffrail.broker.partition.ReplicaRead.Rejected;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.EpochComparison;
@@ -54,7 +54,7 @@ final class PartitionRead {
     /**
      * @param partition null if it is not on this broker
      * @param missing the error to return in that case
-     * @param onAgreed called if a follower's log matches the leader's up to its fetch offset
+     * @param onLogMatched called if a follower's log matches the leader's up to its fetch offset
      */
     PartitionData read(
             FetchPartition requested,
@@ -63,7 +63,7 @@ final class PartitionRead {
             int maxBytes,
             boolean minOneBatch,
             Reader reader,
-            BiConsumer<Partition, PartitionView> onAgreed) {
+            BiConsumer<Partition, PartitionView> onLogMatched) {
         var data = empty(requested);
         availableBytes = 0;
         if (partition == null) {
@@ -80,7 +80,14 @@ final class PartitionRead {
         }
         return reader.isReplica()
                 ? forReplica(
-                        data, partition, view, requested, maxBytes, minOneBatch, reader, onAgreed)
+                        data,
+                        partition,
+                        view,
+                        requested,
+                        maxBytes,
+                        minOneBatch,
+                        reader,
+                        onLogMatched)
                 : forConsumer(data, partition, view, requested, maxBytes, minOneBatch, reader);
     }
 
@@ -97,13 +104,13 @@ final class PartitionRead {
             int maxBytes,
             boolean minOneBatch,
             Reader reader,
-            BiConsumer<Partition, PartitionView> onAgreed) {
+            BiConsumer<Partition, PartitionView> onLogMatched) {
         ReplicaRead read = reader.replicaRead(requested);
         return switch (read.validate(view, isReplica(partition, reader.replicaId()))) {
             case Rejected rejected -> reject(data, partition, error(rejected.comparison()));
             case Diverges diverges -> diverge(describe(data, view), diverges.leaderEpochEnd());
-            case Agrees agrees -> {
-                onAgreed.accept(partition, view);
+            case Matches agrees -> {
+                onLogMatched.accept(partition, view);
                 yield slice(
                         describe(data, view),
                         partition,
@@ -138,7 +145,7 @@ final class PartitionRead {
         describe(data, view);
         int nearest = view.isLeader() ? replicas.nearest(partition.id(), reader.rack()) : HERE;
         if (nearest != HERE) {
-            partition.pendingReplicaFetches().haveReaders();
+            partition.pendingReplicaFetches().markHasReaders();
             return data.setPreferredReadReplica(nearest);
         }
         EpochEnd leaderEpochEnd =
@@ -157,7 +164,7 @@ final class PartitionRead {
                 reader);
         // The previous leader may have acknowledged more, so this is not known to be the end.
         boolean isEndUnknown =
-                !view.isSettled()
+                !view.isHighWatermarkCurrent()
                         && data.errorCode() == Errors.NONE.code()
                         && data.records().sizeInBytes() == 0;
         return isEndUnknown ? empty(requested) : data;

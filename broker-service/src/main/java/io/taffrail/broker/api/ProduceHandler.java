@@ -9,7 +9,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Rejected;
-import io.taffrail.broker.storage.validation.FaultBudget;
+import io.taffrail.broker.storage.validation.RecordErrorLimit;
 import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -50,11 +50,11 @@ final class ProduceHandler implements ApiHandler {
 
     private static final ApiRange RANGE = ApiRange.of(ApiKeys.PRODUCE, 3, 13);
     private static final int TOPIC_IDS_FROM = 13;
-    private static final int NEW_LEADERS_FROM = 10;
+    private static final int CURRENT_LEADER_FROM = 10;
     private static final short ALL = -1;
 
     /** Used with acks=0, where the request's timeout is meaningless and may be 0. */
-    private static final int UNACKNOWLEDGED_MS = 30_000;
+    private static final int NO_ACKS_TIMEOUT_MS = 30_000;
 
     private final Partitions partitions;
     private final Supplier<MetadataImage> images;
@@ -81,8 +81,8 @@ final class ProduceHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         var request = exchange.request(ProduceRequestData.class);
         var operation = new ProduceOperation(exchange, request);
-        boolean isAckable = request.acks() == ALL || request.acks() == 0 || request.acks() == 1;
-        if (!isAckable) {
+        boolean isValidAcks = request.acks() == ALL || request.acks() == 0 || request.acks() == 1;
+        if (!isValidAcks) {
             operation.rejectAll(
                     new Rejection(
                             ErrorCode.INVALID_REQUIRED_ACKS,
@@ -162,7 +162,7 @@ final class ProduceHandler implements ApiHandler {
                         new AppendRequest(records, origin, exchange.peer(), exchange.quota()),
                         acksOf(request),
                         exchange.receivedNs()
-                                + (request.acks() == 0 ? UNACKNOWLEDGED_MS : request.timeoutMs())
+                                + (request.acks() == 0 ? NO_ACKS_TIMEOUT_MS : request.timeoutMs())
                                         * 1_000_000L,
                         exchange.frame()::release,
                         result -> operation.onResult(partitionResponse, partition, result),
@@ -183,8 +183,8 @@ final class ProduceHandler implements ApiHandler {
     }
 
     /**
-     * Whether the batch specifies its leader epoch. Clients leave that to the broker and send -1
-     * (librdkafka: 0), and no coordinator partition has an owner in epoch 0.
+     * Only a coordinator sets the leader epoch in a batch. Clients leave that to the broker and
+     * send -1 (librdkafka: 0), and no coordinator partition has an owner in epoch 0.
      */
     private static boolean isFromCoordinator(ByteBuffer records) {
         return records.remaining() >= BatchHeader.SIZE_BYTES
@@ -219,7 +219,7 @@ final class ProduceHandler implements ApiHandler {
         // Starts at one for the handler itself, so that an early result cannot complete the
         // request.
         private final AtomicInteger openParts = new AtomicInteger(1);
-        private final FaultBudget faults = new FaultBudget();
+        private final RecordErrorLimit faults = new RecordErrorLimit();
         private volatile boolean failed;
 
         ProduceOperation(Exchange exchange, ProduceRequestData request) {
@@ -283,7 +283,7 @@ final class ProduceHandler implements ApiHandler {
                 Partition partition,
                 AppendResult result) {
             switch (result) {
-                case Appended appended when appended.firstOffset() == Appended.FORGOTTEN ->
+                case Appended appended when appended.firstOffset() == Appended.UNKNOWN_OFFSET ->
                         partitionResponse
                                 .setErrorCode(ErrorTable.code(ErrorCode.DUPLICATE_SEQUENCE_NUMBER))
                                 .setErrorMessage(
@@ -309,7 +309,7 @@ final class ProduceHandler implements ApiHandler {
 
         private void setCurrentLeader(
                 PartitionProduceResponse partitionResponse, Partition partition) {
-            if (exchange.version() < NEW_LEADERS_FROM) {
+            if (exchange.version() < CURRENT_LEADER_FROM) {
                 return;
             }
             MetadataImage image = images.get();

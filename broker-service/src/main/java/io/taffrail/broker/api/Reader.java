@@ -6,8 +6,9 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 
 /**
- * The sender of a fetch, which determines the visible records. A consumer sees committed records,
- * on the leader or a follower (KIP-392); a follower sees all records, on the leader only.
+ * The sender of a fetch, which determines the visible records. A consumer sees records below the
+ * high watermark, on the leader or a follower (KIP-392); a follower sees all records, on the leader
+ * only.
  *
  * @param replicaId the follower's ID, or negative for a consumer
  * @param nodeEpoch the epoch of the follower's registration, or -1

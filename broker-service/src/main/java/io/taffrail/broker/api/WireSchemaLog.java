@@ -96,7 +96,7 @@ public final class WireSchemaLog implements SchemaLog {
 
     private Bounds boundsOf(PartitionView view, UUID topicId, PartitionImage partition) {
         Errors leaderError = PartitionRead.checkLeader(view, partition.leaderEpoch());
-        if (leaderError != Errors.NONE || !view.isSettled()) {
+        if (leaderError != Errors.NONE || !view.isHighWatermarkCurrent()) {
             throw new IllegalStateException("this broker is becoming the leader of " + TOPIC);
         }
         return new Bounds(

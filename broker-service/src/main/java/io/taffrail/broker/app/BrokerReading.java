@@ -133,7 +133,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
                 now.isr().contains(localId),
                 now.replicationFactor(),
                 now.isr().size(),
-                now.neededInSync(thresholds.minInSyncReplicas()),
+                now.effectiveMinIsr(thresholds.minInSyncReplicas()),
                 now.isReassigning(),
                 isOffline,
                 partition.sizeBytes(),

@@ -13,5 +13,5 @@ sealed interface LeaderAccess {
     record NotLeading(Rejection rejection) implements LeaderAccess {}
 
     /** This broker is the leader, but the state of its log, disk or process prevents serving. */
-    record Impaired(Rejection rejection) implements LeaderAccess {}
+    record Unavailable(Rejection rejection) implements LeaderAccess {}
 }

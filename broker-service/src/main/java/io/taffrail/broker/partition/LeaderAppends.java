@@ -19,7 +19,7 @@ import java.util.List;
 /**
  * Processes a partition's appends from arrival to response. The appends of one loop iteration are
  * collected and written together, and each is acknowledged when it is as durable as its producer
- * requires. {@link Lead} decides whether this broker is the leader.
+ * requires. {@link LeaderContext} decides whether this broker is the leader.
  *
  * <p>Confined to the partition's loop, except for {@link #add}.
  */
@@ -33,9 +33,9 @@ final class LeaderAppends {
     private final Clock clock;
     private final TopicTraffic traffic;
     private final DiskObserver disk;
-    private final Lead lead;
-    private final PendingAcks onAllReplicas = new PendingAcks();
-    private final PendingAcks onLeader = new PendingAcks();
+    private final LeaderContext lead;
+    private final PendingAcks pendingAcksAll = new PendingAcks();
+    private final PendingAcks pendingAcksLeader = new PendingAcks();
     private final ReplicationBacklog backlog = new ReplicationBacklog();
     private final AckTimeouts timeouts;
     private final FollowerWait followerWait;
@@ -52,12 +52,12 @@ final class LeaderAppends {
     private List<PendingAppend> pending = new ArrayList<>();
 
     /** The partition's leadership, as appends need it. Called on the loop. */
-    interface Lead {
+    interface LeaderContext {
 
         /** Opens the log if this broker is the leader and the log is not open yet. */
         LeaderAccess access();
 
-        /** See {@link PartitionMaintenance.Opener#defers}. */
+        /** Whether the log is being recovered. If so, {@code retry} runs afterwards. */
         boolean defers(Runnable retry);
 
         /** The follower that writes must wait for, or -1. */
@@ -76,14 +76,18 @@ final class LeaderAppends {
     }
 
     LeaderAppends(
-            PartitionId id, PartitionPorts ports, TopicTraffic traffic, Loop loop, Lead lead) {
+            PartitionId id,
+            PartitionPorts ports,
+            TopicTraffic traffic,
+            Loop loop,
+            LeaderContext lead) {
         this.id = id;
         this.loop = loop;
         this.clock = ports.clock();
         this.traffic = traffic;
         this.disk = ports.disk();
         this.lead = lead;
-        this.timeouts = new AckTimeouts(id, loop, clock, onAllReplicas);
+        this.timeouts = new AckTimeouts(id, loop, clock, pendingAcksAll);
         this.followerWait = new FollowerWait(id, clock, traffic);
         this.earlyAppends = new EarlyAppends(ports.refreshMetadata(), loop, this::append);
         this.transactionStarts =
@@ -171,7 +175,7 @@ final class LeaderAppends {
             }
             case LeaderAccess.NotLeading(Rejection rejection) ->
                     rejectUnlessEarly(batch, rejection);
-            case LeaderAccess.Impaired(Rejection rejection) -> {
+            case LeaderAccess.Unavailable(Rejection rejection) -> {
                 batch.forEach(append -> remember(append.request()));
                 reject(batch, rejection);
             }
@@ -277,10 +281,10 @@ final class LeaderAppends {
                 case Appended appended -> {
                     switch (append.acks()) {
                         case ALL -> {
-                            onAllReplicas.add(append, appended);
+                            pendingAcksAll.add(append, appended);
                             timeouts.watch(append.deadlineNs());
                         }
-                        case LEADER -> onLeader.add(append, appended);
+                        case LEADER -> pendingAcksLeader.add(append, appended);
                         case NONE -> append.onResult().accept(appended);
                     }
                 }
@@ -301,7 +305,7 @@ final class LeaderAppends {
 
     /** Rejects, before the write, appends that need more in-sync replicas than there are. */
     private List<PendingAppend> admit(LeaderState state, List<PendingAppend> batch) {
-        if (state.hasEnoughInSync()) {
+        if (state.hasMinIsr()) {
             return batch;
         }
         Rejection tooFew = notEnoughReplicas(ErrorCode.NOT_ENOUGH_REPLICAS, state);
@@ -322,16 +326,16 @@ final class LeaderAppends {
         return new Rejection(
                 reason,
                 "%s has %d in-sync replicas, but min.insync.replicas is %d"
-                        .formatted(id, state.isr().size(), state.neededInSync()));
+                        .formatted(id, state.isr().size(), state.effectiveMinIsr()));
     }
 
     /**
-     * Below the minimum, a transaction's request does not wait for its timeout: it would hold up
-     * the transaction's other partitions, and a retry is recognized as a duplicate.
+     * Fails transactional appends as soon as the ISR is below min.insync.replicas, so that they do
+     * not block the transaction's other partitions. A retry is deduplicated.
      */
     void onIsrChanged(LeaderState state) {
-        if (!state.hasEnoughInSync()) {
-            onAllReplicas.failTransactional(
+        if (!state.hasMinIsr()) {
+            pendingAcksAll.failTransactional(
                     notEnoughReplicas(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, state));
         }
     }
@@ -362,9 +366,9 @@ final class LeaderAppends {
      */
     void acknowledge(long highWatermark, long durableOffset) {
         backlog.onReplicated(highWatermark);
-        onAllReplicas.onReached(highWatermark);
+        pendingAcksAll.onReached(highWatermark);
         if (!followerWait.delaysResponses()) {
-            onLeader.onReached(durableOffset);
+            pendingAcksLeader.onReached(durableOffset);
         }
     }
 
@@ -375,8 +379,8 @@ final class LeaderAppends {
         rejectedHeaders.clear();
         transactionStarts.failAll(reason);
         schemaWaits.failAll(reason);
-        onAllReplicas.failAll(reason);
-        onLeader.failAll(reason);
+        pendingAcksAll.failAll(reason);
+        pendingAcksLeader.failAll(reason);
         backlog.onReplicated(Long.MAX_VALUE);
     }
 }

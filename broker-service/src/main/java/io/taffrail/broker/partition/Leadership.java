@@ -1,8 +1,8 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.partition.LeaderAccess.Granted;
-import io.taffrail.broker.partition.LeaderAccess.Impaired;
 import io.taffrail.broker.partition.LeaderAccess.NotLeading;
+import io.taffrail.broker.partition.LeaderAccess.Unavailable;
 import io.taffrail.broker.partition.ReplicaRole.Leader;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
@@ -22,12 +22,12 @@ import java.util.concurrent.CompletableFuture;
  * changes, and rejects clients while another broker may be the leader. {@link FollowerAppends} is
  * its counterpart. Confined to the partition's loop, except for {@link #append}.
  */
-final class Leadership implements LeaderAppends.Lead {
+final class Leadership implements LeaderAppends.LeaderContext {
 
     private final PartitionPorts ports;
     private final LogFlush flush;
     private final Partition partition;
-    private final LeaderDoubt doubt;
+    private final StaleLeaderCheck doubt;
     private final LeaderAppends appends;
     private final PendingDeletions deletions;
     private final IsrNegotiation isr;
@@ -40,7 +40,7 @@ final class Leadership implements LeaderAppends.Lead {
         this.ports = partition.ports();
         this.flush = flush;
         this.isQueueState = id.topic().equals(QueueStateTopic.NAME);
-        this.doubt = new LeaderDoubt(id, ports, loop);
+        this.doubt = new StaleLeaderCheck(id, ports, loop);
         this.appends = new LeaderAppends(id, ports, partition.traffic(), loop, this);
         this.deletions = new PendingDeletions(id, loop);
         this.isr = new IsrNegotiation(id, ports, loop, this::onAdvanced);
@@ -78,7 +78,7 @@ final class Leadership implements LeaderAppends.Lead {
             }
             case NotLeading(Rejection rejection) ->
                     done.complete(new RecordsDeleted.Failed(rejection));
-            case Impaired(Rejection rejection) ->
+            case Unavailable(Rejection rejection) ->
                     done.complete(new RecordsDeleted.Failed(rejection));
         }
     }
@@ -86,8 +86,8 @@ final class Leadership implements LeaderAppends.Lead {
     @Override
     public LeaderAccess access() {
         LeaderAccess access = partition.leaderAccess();
-        Rejection rejection = access instanceof Impaired ? null : doubt.rejection();
-        return rejection == null ? access : new Impaired(rejection);
+        Rejection rejection = access instanceof Unavailable ? null : doubt.rejection();
+        return rejection == null ? access : new Unavailable(rejection);
     }
 
     @Override
@@ -139,8 +139,7 @@ final class Leadership implements LeaderAppends.Lead {
     }
 
     /**
-     * Publishes, acknowledges and wakes, in this order, so that an acknowledged record is already
-     * readable.
+     * Publishes the view before acknowledging, so that an acknowledged record is already readable.
      */
     private void onAdvanced(LeaderState state) {
         PartitionLog log = partition.log();
@@ -188,7 +187,7 @@ final class Leadership implements LeaderAppends.Lead {
     /** Records that a follower has all records before the offset on disk. */
     void onFollowerFetch(LeaderState state, ReplicaRead read) {
         if (doubt.isIsolated()) {
-            checkDoubt();
+            checkIsolation();
         }
         isr.onFollowerFetch(state, read);
         checkDeletions(state);
@@ -197,7 +196,7 @@ final class Leadership implements LeaderAppends.Lead {
     /**
      * Checks whether this leader has probably been replaced, and if so fails the pending requests.
      */
-    void checkDoubt() {
+    void checkIsolation() {
         if (doubt.check(partition.role())) {
             Rejection rejection = doubt.rejection();
             if (rejection != null) {
@@ -228,7 +227,7 @@ final class Leadership implements LeaderAppends.Lead {
     void onRole() {
         PartitionLog log = partition.log();
         if (log != null && partition.role() instanceof Leader leader) {
-            // An earlier leader may have acknowledged it.
+            // An earlier leader may have acknowledged this log start offset.
             leader.state().requireLogStartOffset(log.view().logStartOffset(), ports.stopwatchMs());
         }
         doubt.check(partition.role());

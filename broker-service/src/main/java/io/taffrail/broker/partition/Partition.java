@@ -221,14 +221,14 @@ public final class Partition {
     /** Opens the log if this broker is the leader. Call on the loop. */
     LeaderAccess leaderAccess() {
         if (role instanceof Offline offline) {
-            return new LeaderAccess.Impaired(offline.reason());
+            return new LeaderAccess.Unavailable(offline.reason());
         }
         try {
             if (assigned.leader() == ports.localId()) {
                 openLog();
             }
         } catch (IOException e) {
-            return new LeaderAccess.Impaired(opening.rejection(e));
+            return new LeaderAccess.Unavailable(opening.rejection(e));
         }
         return log != null && role instanceof Leader leader
                 ? new LeaderAccess.Granted(leader.state(), log)

@@ -9,8 +9,9 @@ import io.taffrail.broker.storage.read.LogView;
  * @param highWatermark the first offset that is not visible to consumers
  * @param leaderEpoch the leader epoch known to this broker; -1 if the partition is offline
  * @param isLeader whether this broker is the leader
- * @param isSettled whether the high watermark has reached the start offset of the leader's epoch;
- *     until then, a previous leader may have exposed more than this one knows to be replicated
+ * @param isHighWatermarkCurrent whether the high watermark has reached the start offset of the
+ *     leader's epoch; until then, a previous leader may have exposed more than this one knows to be
+ *     replicated
  * @param isIsolated whether this leader is isolated and has probably been replaced, so clients
  *     should look for the new one
  */
@@ -19,7 +20,7 @@ public record PartitionView(
         long highWatermark,
         int leaderEpoch,
         boolean isLeader,
-        boolean isSettled,
+        boolean isHighWatermarkCurrent,
         boolean isIsolated) {
 
     static PartitionView ofLeader(LogView log, LeaderState state, boolean isIsolated) {
@@ -28,7 +29,7 @@ public record PartitionView(
                 state.highWatermark(),
                 state.leaderEpoch(),
                 true,
-                state.isSettled(),
+                state.isHighWatermarkCurrent(),
                 isIsolated);
     }
 

@@ -411,7 +411,7 @@ public final class Partitions {
 
     /** Makes every leader check whether it has probably been replaced. Thread-safe. */
     public void checkDoubts() {
-        onLeaders(partition -> partition.leading().checkDoubt());
+        onLeaders(partition -> partition.leading().checkIsolation());
     }
 
     private void onLeaders(Consumer<Partition> check) {

@@ -78,12 +78,12 @@ final class PendingDeletions {
                     "offset %d of %s is outside the range 0 to its high watermark %d"
                             .formatted(offset, id, state.highWatermark()));
         }
-        if (!state.hasEnoughInSync()) {
+        if (!state.hasMinIsr()) {
             return new Rejection(
                     ErrorCode.NOT_ENOUGH_REPLICAS,
                     ("%s has %d in-sync replicas, but deleting records requires %d (min.insync.replicas): retry"
                                     + " when more replicas are in sync")
-                            .formatted(id, state.isr().size(), state.neededInSync()));
+                            .formatted(id, state.isr().size(), state.effectiveMinIsr()));
         }
         return null;
     }
@@ -92,7 +92,7 @@ final class PendingDeletions {
     void acknowledge(LeaderState state, PartitionLog log) {
         while (!waiting.isEmpty()) {
             long offset = waiting.element().startOffset();
-            if (log.syncedStartOffset() < offset || !state.isStartReplicated(offset)) {
+            if (log.syncedStartOffset() < offset || !state.isLogStartOffsetReplicated(offset)) {
                 return;
             }
             completeFirst(new RecordsDeleted.Done(offset));

@@ -34,7 +34,7 @@ public record ReplicaRead(
     public record Diverges(EpochEnd leaderEpochEnd) implements Finding {}
 
     /** The logs match up to the fetch offset, and the follower may read up to the given offset. */
-    public record Agrees(long maxOffset) implements Finding {}
+    public record Matches(long maxOffset) implements Finding {}
 
     /**
      * @param isAssigned whether the metadata lists the follower as a replica
@@ -49,7 +49,7 @@ public record ReplicaRead(
         }
         EpochEnd leaderEpochEnd = divergence(view, lastFetchedEpoch, fetchOffset);
         return leaderEpochEnd == null
-                ? new Agrees(view.log().endOffset())
+                ? new Matches(view.log().endOffset())
                 : new Diverges(leaderEpochEnd);
     }
 

@@ -2,7 +2,7 @@ package io.taffrail.broker.queue;
 
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
-import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.broker.queue.state.QueueSettings;
 import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.queue.state.Snapshot;
@@ -184,7 +184,7 @@ final class Queue {
     }
 
     boolean hasMemory() {
-        return memory.affordable(state) > 0;
+        return memory.remainingCapacity(state) > 0;
     }
 
     QueueScan scan() {
@@ -192,7 +192,7 @@ final class Queue {
                 state,
                 view,
                 delay,
-                memory.affordable(state),
+                memory.remainingCapacity(state),
                 ports.stopwatchMs(),
                 ports.clock().nowMs());
     }
@@ -230,7 +230,7 @@ final class Queue {
     void fetch(QueueFetch fetch, Runnable visited) {
         long nowMs = ports.stopwatchMs();
         fetchedMs = nowMs;
-        if (fetch.isOfMember) {
+        if (fetch.isFromMember) {
             lastFetchMs.putLast(fetch.demand.holder(), nowMs);
         }
         while (!lastFetchMs.isEmpty()
@@ -242,7 +242,7 @@ final class Queue {
             purgeAt = 2 * waiting.size();
         }
         Rejection failure = writes.failure();
-        if (failure != null && !fetch.isOfMember && fetch.demand.recordsMax() > 0) {
+        if (failure != null && !fetch.isFromMember && fetch.demand.recordsMax() > 0) {
             fetch.fail(key, failure);
         }
         waiting.add(fetch);
@@ -252,7 +252,7 @@ final class Queue {
 
     /** Returns false if the fetch must keep waiting. */
     private boolean serve(QueueFetch fetch) {
-        Demand demand = fetch.remaining();
+        AcquireOptions demand = fetch.remaining();
         if (demand == null) {
             return true;
         }
@@ -293,7 +293,7 @@ final class Queue {
                 isScanning = true;
                 timer.at(ports.stopwatchMs(), ports.stopwatchMs());
             }
-            // Records that this worker did not receive may suit the next waiting one.
+            // The next waiting fetch may acquire the records that this worker skipped.
             return !demand.equals(fetch.demand) || (worker != null && !isScanning);
         }
         deliver(fetch, demand, delivery);
@@ -307,9 +307,9 @@ final class Queue {
                 partition.id() + " cannot be read: " + e.getMessage());
     }
 
-    private void deliver(QueueFetch fetch, Demand demand, QueueDelivery delivery) {
+    private void deliver(QueueFetch fetch, AcquireOptions demand, QueueDelivery delivery) {
         if (!fetch.offer(demand, delivery)) {
-            giveBack(demand.holder(), delivery);
+            returnUndelivered(demand.holder(), delivery);
             return;
         }
         Consumer<@Nullable Rejection> confirm =
@@ -318,7 +318,7 @@ final class Queue {
                         queues.countDelivered(delivery.acquired().records());
                         partition.traffic().onFetched(false, false, delivery.sizeBytes());
                     } else {
-                        giveBack(demand.holder(), delivery);
+                        returnUndelivered(demand.holder(), delivery);
                     }
                     fetch.confirm(
                             new QueueFetch.Result(key, error == null ? delivery : null, error));
@@ -333,12 +333,15 @@ final class Queue {
         }
     }
 
-    /** Otherwise a new leader could deliver a record again after the next one of its key. */
+    /**
+     * An ordered queue replicates acknowledgements before it delivers. Otherwise a new leader could
+     * redeliver a record after a later one with the same key.
+     */
     private boolean mustFollowStoredOutcomes() {
         return state.settings().isOrdered();
     }
 
-    void giveBack(String holder, QueueDelivery delivery) {
+    void returnUndelivered(String holder, QueueDelivery delivery) {
         delivery.acquired()
                 .returns()
                 .forEach(each -> state.applyToHeld(holder, each, ports.stopwatchMs()));
@@ -400,7 +403,7 @@ final class Queue {
         boolean isStalled =
                 state.ready() == 0
                         && state.frontier() < QueueScan.endOffset(view, state.settings())
-                        && memory.affordable(state)
+                        && memory.remainingCapacity(state)
                                 < (state.settings().isOrdered()
                                         ? QueueScan.DECODED_RECORDS_MIN
                                         : 1);

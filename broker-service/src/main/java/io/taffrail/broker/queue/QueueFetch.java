@@ -1,6 +1,6 @@
 package io.taffrail.broker.queue;
 
-import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueKey;
 import java.util.ArrayList;
@@ -19,10 +19,10 @@ public final class QueueFetch {
     public record Result(
             QueueKey key, @Nullable QueueDelivery delivery, @Nullable Rejection error) {}
 
-    final Demand demand;
+    final AcquireOptions demand;
 
     /** Whether it comes from a group member, and so counts when locks are divided. */
-    final boolean isOfMember;
+    final boolean isFromMember;
 
     private final Queues queues;
     private final CompletableFuture<List<Result>> done = new CompletableFuture<>();
@@ -39,10 +39,10 @@ public final class QueueFetch {
     /**
      * @param demand with 0 records, the fetch only waits until records are available
      */
-    public QueueFetch(Queues queues, Demand demand, boolean isOfMember) {
+    public QueueFetch(Queues queues, AcquireOptions demand, boolean isFromMember) {
         this.queues = queues;
         this.demand = demand;
-        this.isOfMember = isOfMember;
+        this.isFromMember = isFromMember;
     }
 
     public CompletableFuture<List<Result>> begin(List<QueueKey> keys) {
@@ -59,7 +59,7 @@ public final class QueueFetch {
             boolean isPosted =
                     queues.submit(
                             key,
-                            isOfMember ? Creation.LATEST : Creation.NONE,
+                            isFromMember ? Creation.LATEST : Creation.NONE,
                             queue -> queue.fetch(this, visited),
                             error -> {
                                 fail(key, error);
@@ -79,7 +79,7 @@ public final class QueueFetch {
     }
 
     /** The remaining demand, or null if the fetch needs no more records. */
-    synchronized @Nullable Demand remaining() {
+    synchronized @Nullable AcquireOptions remaining() {
         if (isClosed
                 || hasLastAttempt
                 || (records > 0
@@ -88,7 +88,7 @@ public final class QueueFetch {
         }
         return records == 0
                 ? demand
-                : new Demand(
+                : new AcquireOptions(
                         demand.holder(),
                         demand.recordsMax() - records,
                         demand.isStrict(),
@@ -102,7 +102,7 @@ public final class QueueFetch {
      *
      * @param basis the result of {@link #remaining} before the records were acquired
      */
-    synchronized boolean offer(Demand basis, QueueDelivery delivery) {
+    synchronized boolean offer(AcquireOptions basis, QueueDelivery delivery) {
         // A last attempt is sent alone, so that another partition's poison record cannot fail it.
         if (!basis.equals(remaining()) || (records > 0 && delivery.acquired().isLastAttempt())) {
             return false;

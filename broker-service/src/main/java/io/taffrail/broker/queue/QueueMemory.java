@@ -29,7 +29,7 @@ final class QueueMemory {
     }
 
     /** How many more records the queue can track. */
-    int affordable(SharePartition state) {
+    int remainingCapacity(SharePartition state) {
         long toLock = Math.min(state.settings().locksMax() - state.tracked(), recordsLeaving(8));
         return Math.clamp(
                 Math.max(toLock, recordsLeaving(4)),

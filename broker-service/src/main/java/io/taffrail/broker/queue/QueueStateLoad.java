@@ -78,7 +78,7 @@ final class QueueStateLoad {
         if (view == null) {
             return;
         }
-        if (!view.isSettled()) {
+        if (!view.isHighWatermarkCurrent()) {
             retry("the leader of " + partition.id() + " is new");
             return;
         }

@@ -181,8 +181,8 @@ public final class Queues {
     }
 
     /** Returns the records of a delivery that was never sent. */
-    public void giveBack(QueueKey key, String holder, QueueDelivery delivery) {
-        ifOpen(key, queue -> queue.giveBack(holder, delivery));
+    public void returnUndelivered(QueueKey key, String holder, QueueDelivery delivery) {
+        ifOpen(key, queue -> queue.returnUndelivered(holder, delivery));
     }
 
     private void ifOpen(QueueKey key, Consumer<Queue> task) {

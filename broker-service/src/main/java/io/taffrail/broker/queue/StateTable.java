@@ -182,7 +182,7 @@ final class StateTable {
 
     /** An earlier leader may have confirmed anything that was in the log at the election. */
     private static boolean isFullyVisible(PartitionView view) {
-        return view.isSettled();
+        return view.isHighWatermarkCurrent();
     }
 
     private void read() {

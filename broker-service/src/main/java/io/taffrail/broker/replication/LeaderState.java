@@ -105,13 +105,13 @@ public final class LeaderState {
     }
 
     /** Whether the ISR is large enough for acknowledged records to be safe. */
-    public boolean hasEnoughInSync() {
-        return isr.decided().size() >= neededInSync();
+    public boolean hasMinIsr() {
+        return isr.decided().size() >= effectiveMinIsr();
     }
 
     /** {@code min.insync.replicas}, or the number of replicas if that is lower. */
-    public int neededInSync() {
-        return assigned.neededInSync(minInSyncReplicas);
+    public int effectiveMinIsr() {
+        return assigned.effectiveMinIsr(minInSyncReplicas);
     }
 
     public boolean hasFollowers() {
@@ -119,7 +119,7 @@ public final class LeaderState {
     }
 
     /** Whether the high watermark has reached the start offset of this leader's epoch. */
-    public boolean isSettled() {
+    public boolean isHighWatermarkCurrent() {
         return highWatermark >= epochStartOffset;
     }
 
@@ -157,8 +157,8 @@ public final class LeaderState {
      * Whether every follower that the controller may elect has that log start offset on its disk.
      * Below {@code min.insync.replicas} that includes replicas outside the ISR (KIP-966).
      */
-    public boolean isStartReplicated(long offset) {
-        return hasEnoughInSync()
+    public boolean isLogStartOffsetReplicated(long offset) {
+        return hasMinIsr()
                 && followers.entrySet().stream()
                         .filter(each -> isr.mayContain(each.getKey()))
                         .allMatch(each -> each.getValue().durableStartOffset() >= offset);
@@ -335,7 +335,7 @@ public final class LeaderState {
     }
 
     private boolean advance(long nowMs) {
-        if (!hasEnoughInSync()) {
+        if (!hasMinIsr()) {
             return false;
         }
         long replicated = durableEndOffset;

@@ -171,7 +171,7 @@ class FetchSessionTest {
         ask(ORDERS);
         broker.append(1);
         position(ORDERS).watch(broker.partition(), true);
-        broker.partition().pendingReplicaFetches().haveReaders();
+        broker.partition().pendingReplicaFetches().markHasReaders();
         broker.otherHasAll();
         assertThat(woken).hasValue(1);
     }

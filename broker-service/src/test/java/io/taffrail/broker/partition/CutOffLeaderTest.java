@@ -64,7 +64,7 @@ class CutOffLeaderTest {
         PartitionView view = broker.partition().view();
         assertThat(view.isIsolated()).isTrue();
         var read = new ReplicaRead(LoneBroker.OTHER, 1, broker.leaderEpoch(), -1, 0, 0);
-        assertThat(read.validate(view, true)).isInstanceOf(ReplicaRead.Agrees.class);
+        assertThat(read.validate(view, true)).isInstanceOf(ReplicaRead.Matches.class);
     }
 
     @Test

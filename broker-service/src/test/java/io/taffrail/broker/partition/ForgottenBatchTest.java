@@ -44,7 +44,7 @@ class ForgottenBatchTest {
                         Appended.class,
                         response -> {
                             assertThat(response.isDuplicate()).isTrue();
-                            assertThat(response.firstOffset()).isEqualTo(Appended.FORGOTTEN);
+                            assertThat(response.firstOffset()).isEqualTo(Appended.UNKNOWN_OFFSET);
                         });
         assertThat(broker.partition().view().log().endOffset())
                 .as("it is there once")

@@ -147,7 +147,7 @@ class OwnerChangeTest {
         var at = ((FollowResult.UpTo) follower.replicaPosition(epoch).join()).next();
         var read = new ReplicaRead(2, 5, epoch, at.lastFetchedEpoch(), at.fetchOffset(), 0);
         ReplicaRead.Finding finding = read.validate(leader.view(), true);
-        assertThat(finding).as("nothing is to be cut").isInstanceOf(ReplicaRead.Agrees.class);
+        assertThat(finding).as("nothing is to be cut").isInstanceOf(ReplicaRead.Matches.class);
         read.reportProgress(leader, leader.view());
         PartitionView view = leader.view();
         var records =

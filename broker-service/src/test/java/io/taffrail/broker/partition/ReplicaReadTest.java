@@ -2,9 +2,9 @@ package io.taffrail.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.broker.partition.ReplicaRead.Agrees;
 import io.taffrail.broker.partition.ReplicaRead.Diverges;
 import io.taffrail.broker.partition.ReplicaRead.Finding;
+import io.taffrail.broker.partition.ReplicaRead.Matches;
 import io.taffrail.broker.partition.ReplicaRead.Rejected;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.EpochComparison;
@@ -32,8 +32,8 @@ class ReplicaReadTest {
 
     @Test
     void aMatchingFollowerMayReadBeyondTheHighWatermark() {
-        assertThat(look(5, 5, 12)).isEqualTo(new Agrees(15));
-        assertThat(look(5, 2, 10)).isEqualTo(new Agrees(15));
+        assertThat(look(5, 5, 12)).isEqualTo(new Matches(15));
+        assertThat(look(5, 2, 10)).isEqualTo(new Matches(15));
     }
 
     @Test
@@ -48,7 +48,7 @@ class ReplicaReadTest {
 
     @Test
     void anEmptyFollowerSpecifiesNoEpochAndMatches() {
-        assertThat(look(5, -1, 0)).isEqualTo(new Agrees(15));
+        assertThat(look(5, -1, 0)).isEqualTo(new Matches(15));
     }
 
     @Test

@@ -28,7 +28,7 @@ class QueueMemoryTest {
                         0,
                         0);
         var memory = new QueueMemory(pool, new QueueKey("g", new UUID(1, 2), 0));
-        state.admit(Math.min(state.room(), memory.affordable(state)));
+        state.admit(Math.min(state.room(), memory.remainingCapacity(state)));
         memory.charge(state);
         return state.tracked();
     }

@@ -186,7 +186,7 @@ class LeaderStateTest {
     @Test
     void theHighWatermarkDoesNotAdvanceBelowMinInsyncReplicas() {
         var state = leader(ALL, ALONE, 2);
-        assertThat(state.hasEnoughInSync()).isFalse();
+        assertThat(state.hasMinIsr()).isFalse();
         assertThat(state.onLocalDurable(10, nowMs)).isFalse();
         decide(state, ALL, ALONE, BOTH);
         assertThat(fetch(state, FOLLOWER, 10)).isTrue();
@@ -195,7 +195,7 @@ class LeaderStateTest {
     @Test
     void aTopicWithFewerReplicasThanTheMinimumNeedsThemAll() {
         var state = leader(ALONE, ALONE, 2);
-        assertThat(state.hasEnoughInSync()).isTrue();
+        assertThat(state.hasMinIsr()).isTrue();
         assertThat(state.onLocalDurable(10, nowMs)).isTrue();
     }
 
@@ -210,9 +210,9 @@ class LeaderStateTest {
     void aLeaderIsSettledWhenTheHighWatermarkReachesItsEpochStart() {
         var state = begin(image(BOTH, BOTH), 9, 7, 1);
         state.onLocalDurable(9, nowMs);
-        assertThat(state.isSettled()).isFalse();
+        assertThat(state.isHighWatermarkCurrent()).isFalse();
         fetch(state, FOLLOWER, 9);
-        assertThat(state.isSettled()).isTrue();
+        assertThat(state.isHighWatermarkCurrent()).isTrue();
     }
 
     @Test
@@ -388,7 +388,9 @@ class LeaderStateTest {
         assertThat(propose(state).members()).containsKey(FOLLOWER);
 
         state.requireLogStartOffset(9, nowMs);
-        assertThat(state.isStartReplicated(9)).as("the controller may have agreed").isFalse();
+        assertThat(state.isLogStartOffsetReplicated(9))
+                .as("the controller may have agreed")
+                .isFalse();
     }
 
     @Test
@@ -402,9 +404,9 @@ class LeaderStateTest {
 
         nowMs++;
         assertThat(propose(state).members()).containsOnlyKeys(LEADER);
-        assertThat(state.isStartReplicated(7)).isFalse();
+        assertThat(state.isLogStartOffsetReplicated(7)).isFalse();
         decide(state, BOTH, BOTH, ALONE);
-        assertThat(state.isStartReplicated(7)).isTrue();
+        assertThat(state.isLogStartOffsetReplicated(7)).isTrue();
     }
 
     @Test
@@ -412,7 +414,7 @@ class LeaderStateTest {
         var state = begin(image(BOTH, BOTH), 20, 20, 2);
         state.requireLogStartOffset(7, nowMs);
         decide(state, BOTH, BOTH, ALONE);
-        assertThat(state.isStartReplicated(7)).isFalse();
+        assertThat(state.isLogStartOffsetReplicated(7)).isFalse();
     }
 
     private boolean fetch(LeaderState state, int replica, long offset) {

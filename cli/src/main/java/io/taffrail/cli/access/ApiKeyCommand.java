@@ -2,9 +2,9 @@ package io.taffrail.cli.access;
 
 import static io.taffrail.cli.command.Output.column;
 
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Times;
 import java.time.Clock;
@@ -156,7 +156,7 @@ public final class ApiKeyCommand {
     int revoke(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(
                             paramLabel = "ID",
                             parameterConsumer = DashInId.class,

@@ -1,9 +1,9 @@
 package io.taffrail.cli.access;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -86,7 +86,7 @@ public final class QuotaCommand {
     int set(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Mixin Entity entity,
             @Parameters(
                             arity = "1..*",
@@ -106,7 +106,7 @@ public final class QuotaCommand {
     int delete(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Mixin Entity entity,
             @Parameters(
                             arity = "0..*",
@@ -153,7 +153,7 @@ public final class QuotaCommand {
     private static void alter(
             GatewayClient gateway,
             Output as,
-            Planned planned,
+            DryRunOptions planned,
             Entity entity,
             Map<String, ? extends @Nullable Double> quotas,
             String verb)

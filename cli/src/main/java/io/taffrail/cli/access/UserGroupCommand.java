@@ -3,9 +3,9 @@ package io.taffrail.cli.access;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ public final class UserGroupCommand {
     int remove(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Option(
                             names = "--force",
                             description =

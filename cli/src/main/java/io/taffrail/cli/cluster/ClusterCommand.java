@@ -2,8 +2,8 @@ package io.taffrail.cli.cluster;
 
 import io.taffrail.cli.cluster.LocalNodeProcess.State;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.gateway.EventsCommand;
 import io.taffrail.cli.gateway.FinalizeUpgradeCommand;
 import io.taffrail.cli.gateway.HealthCommand;
@@ -188,7 +188,7 @@ public final class ClusterCommand {
     @Command(name = "kill", description = "Kill nodes (SIGKILL).", mixinStandardHelpOptions = true)
     int kill(
             @Mixin DataOption in,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(
                             arity = "1..*",
                             paramLabel = "NODE",
@@ -204,7 +204,7 @@ public final class ClusterCommand {
             mixinStandardHelpOptions = true)
     int pause(
             @Mixin DataOption in,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(
                             arity = "1..*",
                             paramLabel = "NODE",
@@ -236,7 +236,7 @@ public final class ClusterCommand {
      * @return whether to apply the action
      */
     private static boolean confirm(
-            DataOption in, Planned planned, String action, @Nullable List<String> names)
+            DataOption in, DryRunOptions planned, String action, @Nullable List<String> names)
             throws IOException {
         LocalCluster cluster = LocalCluster.open(in.directory);
         List<LocalNodeProcess> nodes =
@@ -274,7 +274,7 @@ public final class ClusterCommand {
             mixinStandardHelpOptions = true)
     int stop(
             @Mixin DataOption in,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(
                             arity = "1..*",
                             paramLabel = "NODE",
@@ -311,7 +311,7 @@ public final class ClusterCommand {
             name = "restart",
             description = "Perform a rolling restart of all nodes.",
             mixinStandardHelpOptions = true)
-    int restart(@Mixin DataOption in, @Mixin Planned planned)
+    int restart(@Mixin DataOption in, @Mixin DryRunOptions planned)
             throws IOException, InterruptedException {
         if (confirm(in, planned, "restart", null)) {
             LocalCluster.open(in.directory).restart(System.out::println);
@@ -323,7 +323,7 @@ public final class ClusterCommand {
             name = "down",
             description = "Stop all nodes and keep their data.",
             mixinStandardHelpOptions = true)
-    int down(@Mixin DataOption in, @Mixin Planned planned)
+    int down(@Mixin DataOption in, @Mixin DryRunOptions planned)
             throws IOException, InterruptedException {
         if (confirm(in, planned, "stop", null)) {
             LocalCluster.open(in.directory).stop();

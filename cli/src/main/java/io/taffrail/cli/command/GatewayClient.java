@@ -167,7 +167,7 @@ public final class GatewayClient {
      * @param path below the cluster's path, unless it starts with a slash
      * @param body sent unchanged if it is a byte array, otherwise as JSON
      */
-    public JsonNode send(Planned planned, String method, String path, @Nullable Object body)
+    public JsonNode send(DryRunOptions planned, String method, String path, @Nullable Object body)
             throws InterruptedException {
         String query = planned.query();
         if (query.isEmpty()) {

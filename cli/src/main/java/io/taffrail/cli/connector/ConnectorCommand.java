@@ -2,8 +2,8 @@ package io.taffrail.cli.connector;
 
 import static io.taffrail.cli.command.Output.column;
 
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.Shell;
 import io.taffrail.cli.connector.InstalledPlugins.Plugin;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class ConnectorCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
 
         return change(connect, as, names, planned, new Change("PUT", "/pause", "pause", "paused"));
@@ -117,7 +117,7 @@ public final class ConnectorCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
 
         return change(
@@ -134,7 +134,7 @@ public final class ConnectorCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
 
         return change(connect, as, names, planned, new Change("PUT", "/stop", "stop", "stopped"));
@@ -151,7 +151,7 @@ public final class ConnectorCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
 
         return change(connect, as, names, planned, new Change("DELETE", "", "delete", "deleted"));
@@ -163,7 +163,11 @@ public final class ConnectorCommand {
     private record Change(String method, String path, String planned, String done) {}
 
     private static int change(
-            ConnectClient connect, Output as, List<String> names, Planned planned, Change change)
+            ConnectClient connect,
+            Output as,
+            List<String> names,
+            DryRunOptions planned,
+            Change change)
             throws InterruptedException {
         var connectors = new Connectors(connect);
         // All names are checked before the first one is changed.

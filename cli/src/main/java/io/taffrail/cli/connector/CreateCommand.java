@@ -3,8 +3,8 @@ package io.taffrail.cli.connector;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.connector.Connectors.Validation;
 import io.taffrail.plan.ConnectorSecrets;
 import io.taffrail.plan.Plan;
@@ -60,7 +60,7 @@ final class CreateCommand implements Callable<Integer> {
             description = "The connector's name, which overrides the name in the file.")
     private @Nullable String name;
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     /**
      * @param before null for an added setting

@@ -1,8 +1,8 @@
 package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.connector.ConnectorStatus.Part;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ final class RestartCommand implements Callable<Integer> {
     @Option(names = "--task", paramLabel = "N", description = "Restart only this task.")
     private @Nullable Integer task;
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
     public Integer call() throws InterruptedException {

@@ -1,9 +1,9 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,7 +88,7 @@ public final class BrokerCommand {
                             description =
                                     "End the drain, so that the broker can become a leader again.")
                     boolean end,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
         GatewayClient gateway = on.gateway();

@@ -1,9 +1,9 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class FinalizeUpgradeCommand implements Callable<Integer> {
 
     @Mixin private TargetCluster on = new TargetCluster();
     @Mixin private Output as = new Output();
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
     public Integer call() {

@@ -1,9 +1,9 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -120,7 +120,7 @@ public final class QueueAdminCommand {
                             paramLabel = "NAME=VALUE",
                             description = "A setting of the group, for all its topics. Repeatable.")
                     @Nullable Map<String, String> configs,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         Object body = Map.of("configs", configs == null ? Map.of() : configs);
         return change(target, planned, "PUT", body, "create", "created");
@@ -142,7 +142,7 @@ public final class QueueAdminCommand {
                             paramLabel = "NAME",
                             description = "Restore the default of a setting. Repeatable.")
                     @Nullable List<String> unset,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         var changes = new LinkedHashMap<String, @Nullable Object>();
         if (configs != null) {
@@ -163,7 +163,7 @@ public final class QueueAdminCommand {
             name = "pause",
             description = "Stop deliveries to the group, from all its topics.",
             mixinStandardHelpOptions = true)
-    int pause(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+    int pause(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
         return configure(target, planned, Map.of(PAUSED, true), "pause", "paused");
     }
 
@@ -171,7 +171,7 @@ public final class QueueAdminCommand {
             name = "resume",
             description = "Resume deliveries to the group, from all its topics.",
             mixinStandardHelpOptions = true)
-    int resume(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+    int resume(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
         return configure(target, planned, Map.of(PAUSED, false), "resume", "resumed");
     }
 
@@ -179,7 +179,7 @@ public final class QueueAdminCommand {
             name = "delete",
             description = "Delete a group's progress in a topic. The records and settings remain.",
             mixinStandardHelpOptions = true)
-    int delete(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+    int delete(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
         return change(target, planned, "DELETE", null, "delete", "deleted");
     }
 
@@ -246,7 +246,7 @@ public final class QueueAdminCommand {
     }
 
     private static int configure(
-            Target target, Planned planned, Object configs, String verb, String pastTense)
+            Target target, DryRunOptions planned, Object configs, String verb, String pastTense)
             throws InterruptedException {
         // PUT would create a queue whose name is misspelled.
         var _ = target.describe();
@@ -255,7 +255,7 @@ public final class QueueAdminCommand {
 
     private static int change(
             Target target,
-            Planned planned,
+            DryRunOptions planned,
             String method,
             @Nullable Object body,
             String verb,

@@ -3,9 +3,9 @@ package io.taffrail.cli.gateway;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Plan;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class QuorumCommand {
     int remove(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "ID", description = "The controller id.") int id)
             throws InterruptedException {
         on.gateway().send(planned, "DELETE", "quorum/voters/" + id, null);
@@ -111,7 +111,7 @@ public final class QuorumCommand {
     int replace(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin Planned planned,
+            @Mixin DryRunOptions planned,
             @Parameters(index = "0", paramLabel = "ID", description = "The controller to remove.")
                     int id,
             @Parameters(index = "1", paramLabel = PEER, description = PEER_DESCRIPTION) String peer)

@@ -1,9 +1,9 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class ReplicaMoves {
 
     @Mixin final TargetCluster on = new TargetCluster();
     @Mixin final Output as = new Output();
-    @Mixin final Planned planned = new Planned();
+    @Mixin final DryRunOptions planned = new DryRunOptions();
 
     @Option(
             names = "--throttle",

@@ -3,9 +3,9 @@ package io.taffrail.cli.gateway;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class StrayCommand {
                                     "The target partition (default: the partition in the"
                                             + " directory's name).")
                     @Nullable Integer partition,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
         GatewayClient gateway = on.gateway();
@@ -150,7 +150,7 @@ public final class StrayCommand {
                             paramLabel = "PATH",
                             description = "The path that `stray list` shows.")
                     String path,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
         GatewayClient gateway = on.gateway();

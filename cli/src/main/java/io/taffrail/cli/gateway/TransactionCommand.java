@@ -3,9 +3,9 @@ package io.taffrail.cli.gateway;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -254,7 +254,7 @@ public final class TransactionCommand {
                             paramLabel = "ID",
                             description = "The producer id of a hanging transaction.")
                     @Nullable Long producer,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
         GatewayClient gateway = on.gateway();

@@ -1,9 +1,9 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.plan.Times;
 import java.io.IOException;
@@ -127,7 +127,7 @@ public final class WebhookCommand {
                             description = "A setting of the webhook's queue. Repeatable.")
                     @Nullable Map<String, String> configs,
             @Mixin OwnSecret secret,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         Map<String, Object> body = secret.body();
         body.put("url", url);
@@ -153,7 +153,7 @@ public final class WebhookCommand {
                                     "How long requests are also signed with the old secret (default: ${DEFAULT-VALUE}).")
                     String overlap,
             @Mixin OwnSecret secret,
-            @Mixin Planned planned)
+            @Mixin DryRunOptions planned)
             throws InterruptedException {
         Map<String, Object> body = secret.body();
         body.put("overlap_ms", Times.durationMs(overlap));
@@ -166,7 +166,7 @@ public final class WebhookCommand {
             name = "delete",
             description = "Delete a webhook with its progress and settings.",
             mixinStandardHelpOptions = true)
-    int delete(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+    int delete(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
         JsonNode response = target.on.gateway().send(planned, "DELETE", target.path(), null);
         return report(target, planned, response, "delete", "deleted");
     }
@@ -203,7 +203,11 @@ public final class WebhookCommand {
     }
 
     private static int report(
-            Target target, Planned planned, JsonNode response, String verb, String pastTense) {
+            Target target,
+            DryRunOptions planned,
+            JsonNode response,
+            String verb,
+            String pastTense) {
         List<JsonNode> changes =
                 response.path("targets").valueStream().filter(each -> each.has("name")).toList();
         if (target.as.isJson()) {

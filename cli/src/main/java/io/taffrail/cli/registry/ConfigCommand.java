@@ -1,9 +1,9 @@
 package io.taffrail.cli.registry;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,7 +53,7 @@ final class ConfigCommand implements Callable<Integer> {
                             + " subject sets the registry's default.")
     private List<String> words = new ArrayList<>();
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
     public Integer call() throws InterruptedException {

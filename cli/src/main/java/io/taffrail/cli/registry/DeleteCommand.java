@@ -1,9 +1,9 @@
 package io.taffrail.cli.registry;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ final class DeleteCommand implements Callable<Integer> {
             description = "Permanently delete a subject or version that is already soft-deleted.")
     private boolean permanent;
 
-    @Mixin private Planned planned = new Planned();
+    @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
     public Integer call() throws InterruptedException {

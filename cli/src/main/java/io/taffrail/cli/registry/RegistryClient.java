@@ -1,8 +1,8 @@
 package io.taffrail.cli.registry;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
-import io.taffrail.cli.command.Planned;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,7 +155,7 @@ final class RegistryClient {
      * @param subject null for the registry
      * @param level null for the default
      */
-    void setLevel(Planned planned, @Nullable String subject, @Nullable String level)
+    void setLevel(DryRunOptions planned, @Nullable String subject, @Nullable String level)
             throws InterruptedException {
         String path = subject == null ? "/config" : configPath(subject);
         if (level != null) {
@@ -170,7 +170,8 @@ final class RegistryClient {
     /**
      * @param version null for all
      */
-    void delete(Planned planned, String subject, @Nullable Integer version, boolean isPermanent)
+    void delete(
+            DryRunOptions planned, String subject, @Nullable Integer version, boolean isPermanent)
             throws InterruptedException {
         String path = subjectPath(subject) + (version == null ? "" : "/versions/" + version);
         gateway.send(planned, "DELETE", path + "?permanent=" + isPermanent, null);

@@ -30,7 +30,7 @@ record PartitionCounts(
                 partitions++;
                 offline += partition.hasLeader() ? 0 : 1;
                 underReplicated += isUnderReplicated(partition) ? 1 : 0;
-                int needed = partition.neededInSync(min);
+                int needed = partition.effectiveMinIsr(min);
                 underMinIsr += partition.isr().size() < needed ? 1 : 0;
                 reassigning += partition.isReassigning() ? 1 : 0;
                 notPreferred += isPreferred(partition) ? 0 : 1;

@@ -71,7 +71,7 @@ public final class AclRules {
         List<List<Acl>> byFilter = new ArrayList<>();
         Set<Acl> removed = new LinkedHashSet<>();
         for (AclFilter filter : command.filters()) {
-            List<Acl> selected = image.access().acls().stream().filter(filter::selects).toList();
+            List<Acl> selected = image.access().acls().stream().filter(filter::matches).toList();
             byFilter.add(selected);
             removed.addAll(selected);
         }

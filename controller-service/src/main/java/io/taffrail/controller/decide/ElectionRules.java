@@ -99,7 +99,8 @@ final class ElectionRules {
         var rules = new ElectionRules(after);
         return rules.changes((topic, partition) -> {
             boolean isEnough =
-                    partition.isr().size() >= rules.eligible.neededInSync(topic.name(), partition);
+                    partition.isr().size()
+                            >= rules.eligible.effectiveMinIsr(topic.name(), partition);
             if (isEnough && !partition.elr().isEmpty()) {
                 return new Elected(
                         partition.withIsr(partition.isr(), List.of()), ChangeReason.ELR_CLEARED);

@@ -40,7 +40,7 @@ final class EligibleReplicas {
             List<Integer> replicas,
             List<Integer> adding,
             List<Integer> newIsr) {
-        return newIsr.size() >= neededInSync(topic, replicas, adding)
+        return newIsr.size() >= effectiveMinIsr(topic, replicas, adding)
                 ? List.of()
                 : Stream.concat(present.elr().stream(), present.isr().stream())
                         .distinct()
@@ -49,11 +49,11 @@ final class EligibleReplicas {
     }
 
     /** The number of in-sync replicas that the high watermark needs to advance. */
-    int neededInSync(String topic, PartitionImage partition) {
-        return neededInSync(topic, partition.replicas(), partition.addingReplicas());
+    int effectiveMinIsr(String topic, PartitionImage partition) {
+        return effectiveMinIsr(topic, partition.replicas(), partition.addingReplicas());
     }
 
-    private int neededInSync(String topic, List<Integer> replicas, List<Integer> adding) {
+    private int effectiveMinIsr(String topic, List<Integer> replicas, List<Integer> adding) {
         boolean ignoresAdded =
                 image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.MINIMUM_WITHOUT_ADDED;
         return Math.min(

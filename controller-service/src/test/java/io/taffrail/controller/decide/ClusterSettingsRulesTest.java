@@ -269,11 +269,11 @@ class ClusterSettingsRulesTest {
                 new ReassignPartitions(
                         true,
                         List.of(new Reassignment(new PartitionName("t", 0), List.of(1, 2, 3)))));
-        assertThat(given.partition("t", 0).neededInSync(2)).isEqualTo(1);
+        assertThat(given.partition("t", 0).effectiveMinIsr(2)).isEqualTo(1);
         given.propose("t", 1, 2);
         given.propose("t", 1);
-        assertThat(given.partition("t", 0).neededInSync(2)).isEqualTo(afterALoss);
+        assertThat(given.partition("t", 0).effectiveMinIsr(2)).isEqualTo(afterALoss);
         given.propose("t", 1, 2, 3);
-        assertThat(given.partition("t", 0).neededInSync(2)).isEqualTo(2);
+        assertThat(given.partition("t", 0).effectiveMinIsr(2)).isEqualTo(2);
     }
 }

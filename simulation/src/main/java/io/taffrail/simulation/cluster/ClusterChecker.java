@@ -222,7 +222,8 @@ public final class ClusterChecker {
         VisibleRecords all = committed[p];
         long visibleEnd = view.highWatermark();
         if (view.isLeader()) {
-            all.observeLeader(broker, view.leaderEpoch(), visibleEnd, view.isSettled());
+            all.observeLeader(
+                    broker, view.leaderEpoch(), visibleEnd, view.isHighWatermarkCurrent());
         }
         if (visibleEnd > all.size()) {
             if (!view.isLeader()) {

@@ -1,7 +1,7 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.queue.QueueFetch;
-import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
@@ -152,7 +152,7 @@ final class SimWebhook implements QueueSimulation.Worker {
             long token = random.nextLong();
             long sentNs = world.scheduler().nowNs();
             var demand =
-                    new Demand(
+                    new AcquireOptions(
                             QueueCommand.holder(token),
                             dispatcher.wanted(),
                             true,

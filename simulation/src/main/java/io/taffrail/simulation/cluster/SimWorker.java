@@ -1,7 +1,7 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.queue.QueueFetch;
-import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -57,7 +57,7 @@ final class SimWorker implements QueueSimulation.Worker {
         long token = random.nextLong();
         long sentNs = world.scheduler().nowNs();
         var demand =
-                new Demand(
+                new AcquireOptions(
                         QueueCommand.holder(token),
                         1 + random.nextInt(6),
                         random.nextBoolean(),

@@ -5,7 +5,7 @@ import io.taffrail.gateway.coordinator.group.classic.JoinResult.Participant;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
-import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
+import io.taffrail.gateway.coordinator.group.embedded.MalformedConsumerProtocolException;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.Violation;
@@ -95,7 +95,7 @@ enum SimAssignor {
             return EmbeddedSubscription.read(member.metadata().bytes())
                     .owned()
                     .getOrDefault(SimOwnership.ORDERS, List.of());
-        } catch (MalformedEmbedded e) {
+        } catch (MalformedConsumerProtocolException e) {
             throw new Violation("the leader is told nonsense: %s", e.getMessage());
         }
     }
@@ -108,7 +108,7 @@ enum SimAssignor {
                     .forEach((topic, numbers) ->
                             numbers.forEach(p -> partitions.add(new TopicPartition(topic, p))));
             return partitions;
-        } catch (MalformedEmbedded e) {
+        } catch (MalformedConsumerProtocolException e) {
             throw new Violation("a member is assigned nonsense: %s", e.getMessage());
         }
     }

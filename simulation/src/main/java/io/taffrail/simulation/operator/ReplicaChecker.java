@@ -97,7 +97,7 @@ final class ReplicaChecker {
             return;
         }
         model.leaderEpoch = view.leaderEpoch();
-        long end = view.isSettled() ? view.highWatermark() : view.log().endOffset();
+        long end = view.isHighWatermarkCurrent() ? view.highWatermark() : view.log().endOffset();
         if (end < model.endOffset()) {
             throw violation("leads with %d of %d committed records", end, model.endOffset());
         }

@@ -99,7 +99,7 @@ final class CommittedReader {
 
     private boolean isServing(PartitionView view) {
         return view.isLeader()
-                && view.isSettled()
+                && view.isHighWatermarkCurrent()
                 && !view.isIsolated()
                 && view.leaderEpoch() >= epoch;
     }

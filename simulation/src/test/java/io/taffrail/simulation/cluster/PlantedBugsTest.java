@@ -14,9 +14,9 @@ class PlantedBugsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "the high watermark does not wait for the ISR, broker.replication.IsrState, mayContain, NOTHING",
-        "the high watermark moves below min.insync.replicas, broker.replication.LeaderState, hasEnoughInSync, TRUE",
+        "the high watermark moves below min.insync.replicas, broker.replication.LeaderState, hasMinIsr, TRUE",
         "a follower joins the ISR before it has everything, broker.replication.LeaderState, belongsInIsr, TRUE",
-        "a new leader trusts its high watermark, broker.replication.LeaderState, isSettled, TRUE",
+        "a new leader trusts its high watermark, broker.replication.LeaderState, isHighWatermarkCurrent, TRUE",
         "a leader does not check a follower's log for divergence, broker.partition.ReplicaRead, divergence, NOTHING",
         "a follower does not truncate a divergent log, broker.partition.FollowerAppends, truncate, NOTHING",
         "a follower fetches before its log is synced, broker.partition.FollowerAppends, isDurable, TRUE",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.Queues;
-import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.broker.queue.state.Snapshot;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
@@ -142,7 +142,9 @@ class QueueScenarioTest {
     private CompletableFuture<List<Long>> fetch() {
         var fetch =
                 new QueueFetch(
-                        leader, new Demand(QueueCommand.holder(TOKEN), 1, true, 1, -1), false);
+                        leader,
+                        new AcquireOptions(QueueCommand.holder(TOKEN), 1, true, 1, -1),
+                        false);
         var done = fetch.begin(List.of(key));
         fetch.expire();
         return done.thenApply(results ->

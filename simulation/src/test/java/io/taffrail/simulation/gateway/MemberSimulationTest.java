@@ -39,7 +39,7 @@ class MemberSimulationTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "the offset of an open transaction is ignored, coordinator.group.offsets.OpenOffsets, isOpen, NOTHING, 10",
+        "the offset of an open transaction is ignored, coordinator.group.offsets.PendingOffsets, isOpen, NOTHING, 10",
         "the start position is not committed, consume.MemberPartitions, commitStart, NOTHING, 31",
         "the commit for a closed connection wins over the cursor, stream.StartPosition$At, isResumed, NOTHING, 128",
         "a repeated poll omits records, consume.PullSource, isRepeatable, NOTHING, 27",

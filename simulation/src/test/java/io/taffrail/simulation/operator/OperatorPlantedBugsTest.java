@@ -38,7 +38,7 @@ class OperatorPlantedBugsTest {
         "a log that cannot be opened stays so, TRUNCATED_SEGMENT, broker.storage.directory.LogMoves, salvage, NOTHING",
         "a follower rejects the batch that holds the log start, DELETE_RECORDS, broker.storage.log.LogTruncation, appendAcrossStart, NOTHING",
         "a missing index of aborted transactions is trusted, DELETED_INDEXES, broker.storage.read.AbortedCheck, correction, NOTHING",
-        "DeleteRecords does not wait for followers, DELETE_RECORDS, broker.replication.LeaderState, isStartReplicated, TRUE",
+        "DeleteRecords does not wait for followers, DELETE_RECORDS, broker.replication.LeaderState, isLogStartOffsetReplicated, TRUE",
         "compaction outlives its policy, CLEANUP_POLICY, broker.storage.compact.LogCompaction, isCancelled, NOTHING",
         "a replica that missed a tombstone keeps the key, OLDER_COPY, protocol.records.ExpiryMark, isOnAny, NOTHING",
         "compaction hides a truncated segment, TRUNCATED_SEGMENT, broker.storage.segment.SegmentBatches, requireEndAt, NOTHING",

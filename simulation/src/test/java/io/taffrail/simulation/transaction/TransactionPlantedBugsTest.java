@@ -18,7 +18,7 @@ class TransactionPlantedBugsTest {
         "markers are not sent, transaction.TransactionMachine, sendMarkers, NOTHING",
         "a late end commits the offsets of the next transaction, group.offsets.TransactionalOffsets, isOfAnotherTransaction, NOTHING",
         "fenced producers continue, transaction.ProducerSuccession, validate, NOTHING",
-        "offsets do not wait for their transaction, group.offsets.OpenOffsets, put, NOTHING",
+        "offsets do not wait for their transaction, group.offsets.PendingOffsets, put, NOTHING",
     })
     void isFoundInCoordinators(String what, String className, String method, Behaviour behaviour)
             throws Exception {

@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class StatefulApps {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String CONNECTOR = "counting";
     private static final String NUMBERS = "numbers";
     private static final String TEXTS = "texts";
@@ -72,21 +72,21 @@ final class StatefulApps {
                                 CountingConnector.TOPIC,
                                 NUMBERS));
             } else {
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(
                                 () -> assertThat(worker.connectors()).containsExactly(CONNECTOR));
             }
-            await().atMost(PATIENCE).until(values::isRunning);
+            await().atMost(TIMEOUT).until(values::isRunning);
             assertKnown(values);
             long numbers = end(NUMBERS);
             write(round, duration);
             assertKnown(values);
-            await().atMost(PATIENCE).until(() -> end(NUMBERS) > numbers);
+            await().atMost(TIMEOUT).until(() -> end(NUMBERS) > numbers);
         }
     }
 
     private void assertKnown(LatestValues values) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         latest.forEach((key, value) ->
                                 assertThat(values.of(key)).as(key).isEqualTo(value)));
@@ -126,7 +126,7 @@ final class StatefulApps {
     /** The state topics must have been compacted, or the test proves nothing. */
     void assertCompacted() {
         for (String topic : List.of("latest-values-latest-changelog", "connect-offset")) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() ->
                             WholeLog.read(bootstrapServers, new TopicPartition(topic, 0))
                                             .isCompacted()

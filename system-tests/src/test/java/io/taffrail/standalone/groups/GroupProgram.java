@@ -22,7 +22,7 @@ import org.awaitility.core.ConditionTimeoutException;
 final class GroupProgram implements AutoCloseable {
 
     /** A record as a member received it. */
-    record Got(int partition, long offset, String key, int value) {}
+    record Received(int partition, long offset, String key, int value) {}
 
     private static final Duration WAIT = Duration.ofSeconds(120);
 
@@ -34,7 +34,7 @@ final class GroupProgram implements AutoCloseable {
 
     private final String name;
     private final Process process;
-    private final List<Got> records = new CopyOnWriteArrayList<>();
+    private final List<Received> records = new CopyOnWriteArrayList<>();
     private final List<String> otherLines = new CopyOnWriteArrayList<>();
     private volatile Set<Integer> held = Set.of();
 
@@ -63,10 +63,10 @@ final class GroupProgram implements AutoCloseable {
         try {
             await(name + " produces")
                     .atMost(WAIT)
-                    .failFast(() -> assertThat(process.isAlive()).as(story()).isTrue())
+                    .failFast(() -> assertThat(process.isAlive()).as(diagnostics()).isTrue())
                     .until(() -> otherLines.remove("produced " + count));
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError(story(), e);
+            throw new AssertionError(diagnostics(), e);
         }
     }
 
@@ -81,13 +81,13 @@ final class GroupProgram implements AutoCloseable {
     }
 
     /** The records received so far, in order. */
-    List<Got> records() {
+    List<Received> records() {
         return List.copyOf(records);
     }
 
     boolean hasAll(int first, int end) {
         return records.stream()
-                        .map(Got::value)
+                        .map(Received::value)
                         .filter(value -> value >= first && value < end)
                         .distinct()
                         .count()
@@ -102,11 +102,13 @@ final class GroupProgram implements AutoCloseable {
     /** A graceful stop: it commits and leaves. */
     void stop() throws InterruptedException {
         process.destroy();
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("%s ends: %s", name, story()).isTrue();
+        assertThat(process.waitFor(60, TimeUnit.SECONDS))
+                .as("%s ends: %s", name, diagnostics())
+                .isTrue();
     }
 
     /** For failure messages. */
-    String story() {
+    String diagnostics() {
         return "%s holds %s, got %d records and said %s"
                 .formatted(name, held, records.size(), otherLines);
     }
@@ -124,7 +126,7 @@ final class GroupProgram implements AutoCloseable {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             String line = lines.readLine();
             while (line != null) {
-                hear(line);
+                parseLine(line);
                 line = lines.readLine();
             }
         } catch (IOException killed) {
@@ -132,12 +134,12 @@ final class GroupProgram implements AutoCloseable {
         }
     }
 
-    private void hear(String line) {
+    private void parseLine(String line) {
         String[] words = line.split(" ");
         var kcat = KCAT_HOLDS.matcher(line);
         if (words[0].equals("record") && words.length == 5) {
             records.add(
-                    new Got(
+                    new Received(
                             Integer.parseInt(words[1]),
                             Long.parseLong(words[2]),
                             words[3],

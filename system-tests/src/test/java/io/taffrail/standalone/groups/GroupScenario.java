@@ -3,7 +3,7 @@ package io.taffrail.standalone.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.standalone.groups.GroupProgram.Got;
+import io.taffrail.standalone.groups.GroupProgram.Received;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -111,8 +111,8 @@ final class GroupScenario implements AutoCloseable {
         produce(100);
         GroupProgram restarted = join();
         awaitThat(() -> restarted.hasAll(from, produced), restarted);
-        assertThat(restarted.records().stream().map(Got::value))
-                .as(restarted.story())
+        assertThat(restarted.records().stream().map(Received::value))
+                .as(restarted.diagnostics())
                 .hasSize(100)
                 .allSatisfy(value -> assertThat(value).isGreaterThanOrEqualTo(from));
         return restarted;
@@ -127,7 +127,7 @@ final class GroupScenario implements AutoCloseable {
         GroupProgram again = join();
         awaitThat(() -> again.hasAll(0, produced), again);
         assertOrderByKey(again.records());
-        assertThat(again.records()).as(again.story()).hasSize(produced);
+        assertThat(again.records()).as(again.diagnostics()).hasSize(produced);
     }
 
     void produce(int count) {
@@ -174,7 +174,7 @@ final class GroupScenario implements AutoCloseable {
     boolean haveAll(int from, GroupProgram... members) {
         return Arrays.stream(members)
                         .flatMap(member -> member.records().stream())
-                        .map(Got::value)
+                        .map(Received::value)
                         .filter(value -> value >= from && value < produced)
                         .distinct()
                         .count()
@@ -187,17 +187,17 @@ final class GroupScenario implements AutoCloseable {
         } catch (org.awaitility.core.ConditionTimeoutException e) {
             String stories =
                     Arrays.stream(members)
-                            .map(GroupProgram::story)
+                            .map(GroupProgram::diagnostics)
                             .collect(Collectors.joining("\n"));
             throw new AssertionError("%d were produced\n%s".formatted(produced, stories), e);
         }
     }
 
     /** A record may be read twice during a rebalance. Only its first occurrence counts. */
-    static void assertOrderByKey(List<Got> records) {
+    static void assertOrderByKey(List<Received> records) {
         Map<String, Integer> last = new HashMap<>();
         Set<Integer> seen = new HashSet<>();
-        for (Got got : records) {
+        for (Received got : records) {
             if (seen.add(got.value())) {
                 assertThat(got.value()).isGreaterThan(last.getOrDefault(got.key(), -1));
                 last.put(got.key(), got.value());
@@ -219,13 +219,14 @@ final class GroupScenario implements AutoCloseable {
     private static Set<Integer> since(int from, GroupProgram member) {
         return member.records().stream()
                 .filter(got -> got.value() >= from)
-                .map(Got::partition)
+                .map(Received::partition)
                 .collect(Collectors.toSet());
     }
 
-    private static java.util.stream.Collector<Got, ?, Map<String, Set<Integer>>> partitionsByKey() {
+    private static java.util.stream.Collector<Received, ?, Map<String, Set<Integer>>>
+            partitionsByKey() {
         return Collectors.groupingBy(
-                Got::key, Collectors.mapping(Got::partition, Collectors.toSet()));
+                Received::key, Collectors.mapping(Received::partition, Collectors.toSet()));
     }
 
     private GroupProgram start() {

@@ -1,6 +1,6 @@
 package io.taffrail.standalone.queues;
 
-import static io.taffrail.protocol.wire.QueueCommand.BY_SETTING;
+import static io.taffrail.protocol.wire.QueueCommand.GROUP_DEFAULT;
 import static io.taffrail.standalone.queues.WorkQueueTest.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -64,7 +64,7 @@ class QueueRestartTest {
                                 value(
                                                 WorkQueueTest.of(node, "jobs", "jobs")
                                                         .open()
-                                                        .receive(1, 1, BY_SETTING))
+                                                        .receive(1, 1, GROUP_DEFAULT))
                                         .jobs())
                         .extracting(Job::deliveryCount)
                         .containsExactly(1);
@@ -99,17 +99,18 @@ class QueueRestartTest {
             fixture.produce(2, 2);
             WorkQueue queue = WorkQueueTest.of(node, "jobs", "jobs");
             var receipts =
-                    value(queue.open().receive(2, 1 << 20, BY_SETTING)).jobs().stream()
+                    value(queue.open().receive(2, 1 << 20, GROUP_DEFAULT)).jobs().stream()
                             .map(Job::receipt)
                             .toList();
-            value(queue.settle(receipts, Action.REJECT, BY_SETTING, null));
+            value(queue.settle(receipts, Action.REJECT, GROUP_DEFAULT, null));
             await().until(() -> WorkQueueTest.counts(queue).deadLettered() == 2);
 
             WorkQueue probe = WorkQueueTest.of(node, "jobs", "probe");
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> {
                         fixture.produce(1, 1);
-                        Job first = value(probe.open().receive(1, 1, BY_SETTING)).jobs().getFirst();
+                        Job first =
+                                value(probe.open().receive(1, 1, GROUP_DEFAULT)).jobs().getFirst();
                         value(probe.settle(List.of(first.receipt()), Action.RETURN, 0, null));
                         return first.offset() > 0;
                     });

@@ -1,6 +1,6 @@
 package io.taffrail.standalone.queues;
 
-import static io.taffrail.protocol.wire.QueueCommand.BY_SETTING;
+import static io.taffrail.protocol.wire.QueueCommand.GROUP_DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -82,14 +82,18 @@ class WorkQueueTest {
         try (var fixture = new QueueFixture(Node.shared(), "receipts").create(1)) {
             fixture.produce(3, 3);
             WorkQueue queue = of("receipts", "receipts");
-            List<Job> jobs = receive(queue, 2, BY_SETTING, 0);
+            List<Job> jobs = receive(queue, 2, GROUP_DEFAULT, 0);
             assertThat(jobs).extracting(Job::offset).containsExactly(0L, 1L);
-            assertThat(settle(queue, jobs.get(0), Action.ACCEPT, BY_SETTING))
+            assertThat(settle(queue, jobs.get(0), Action.ACCEPT, GROUP_DEFAULT))
                     .isEqualTo(QueueResult.DONE);
-            assertThat(settle(queue, jobs.get(0), Action.ACCEPT, BY_SETTING))
+            assertThat(settle(queue, jobs.get(0), Action.ACCEPT, GROUP_DEFAULT))
                     .isEqualTo(QueueResult.UNCHANGED);
             assertThat(
-                            settle(of("receipts", "other"), jobs.get(1), Action.ACCEPT, BY_SETTING)
+                            settle(
+                                            of("receipts", "other"),
+                                            jobs.get(1),
+                                            Action.ACCEPT,
+                                            GROUP_DEFAULT)
                                     .error()
                                     .reason())
                     .isEqualTo(ErrorCode.INVALID_REQUEST);
@@ -99,18 +103,18 @@ class WorkQueueTest {
                     .containsExactly(1L, 1L, 1L);
 
             Job expiring = receive(queue, 5, 100, 0).getFirst();
-            Job again = receive(queue, 5, BY_SETTING, 10_000).getFirst();
+            Job again = receive(queue, 5, GROUP_DEFAULT, 10_000).getFirst();
             assertThat(again.deliveryCount()).isEqualTo(2);
-            assertThat(settle(queue, expiring, Action.ACCEPT, BY_SETTING).error().reason())
+            assertThat(settle(queue, expiring, Action.ACCEPT, GROUP_DEFAULT).error().reason())
                     .isEqualTo(ErrorCode.INVALID_RECORD_STATE);
             settle(queue, again, Action.RETURN, 0);
 
             fixture.set("share.paused=true");
-            assertThat(receive(queue, 5, BY_SETTING, 0)).isEmpty();
+            assertThat(receive(queue, 5, GROUP_DEFAULT, 0)).isEmpty();
             var waiting = queue.awaitRecords(20_000);
             fixture.set("share.paused=false");
             assertThat(waiting).succeedsWithin(Duration.ofSeconds(15));
-            assertThat(receive(queue, 5, BY_SETTING, 10_000))
+            assertThat(receive(queue, 5, GROUP_DEFAULT, 10_000))
                     .extracting(Job::deliveryCount)
                     .containsExactly(2);
 
@@ -143,9 +147,9 @@ class WorkQueueTest {
             WorkQueue queue = of("redriven", "redriven");
             settle(
                     queue,
-                    receive(queue, 1, BY_SETTING, 10_000).getFirst(),
+                    receive(queue, 1, GROUP_DEFAULT, 10_000).getFirst(),
                     Action.REJECT,
-                    BY_SETTING);
+                    GROUP_DEFAULT);
             await().untilAsserted(() ->
                     assertThat(counts(queue).problem()).contains("dlq.redriven does not exist"));
             fixture.admin
@@ -160,7 +164,7 @@ class WorkQueueTest {
                     .get();
             await().until(() -> counts(queue).deadLettered() == 1);
             List<String> letters = new ArrayList<>();
-            value(of("dlq.redriven", "inspect").open().receive(5, 1 << 20, BY_SETTING))
+            value(of("dlq.redriven", "inspect").open().receive(5, 1 << 20, GROUP_DEFAULT))
                     .forEach((_, record) ->
                             letters.add(
                                     StandardCharsets.UTF_8.decode(record.value())
@@ -170,7 +174,7 @@ class WorkQueueTest {
             assertThat(value(queue.redrive(10)))
                     .isEqualTo(new WorkQueue.Redriven(1, 1, List.of(), 0, 0L));
             assertThat(value(queue.redrive(10)).examined()).isZero();
-            assertThat(receive(queue, 5, BY_SETTING, 0))
+            assertThat(receive(queue, 5, GROUP_DEFAULT, 0))
                     .extracting(Job::deliveryCount)
                     .containsExactly(1);
 
@@ -189,12 +193,12 @@ class WorkQueueTest {
             fixture.produce(12, 12);
             WorkQueue queue = of("last-attempts", "last-attempts");
             value(queue.create());
-            List<Job> jobs = receive(queue, 100, BY_SETTING, 0);
+            List<Job> jobs = receive(queue, 100, GROUP_DEFAULT, 0);
             assertThat(jobs).hasSize(12).extracting(Job::partition).contains(0, 1, 2);
             jobs.forEach(job -> settle(queue, job, Action.RELEASE, 0));
 
             for (int i = 0; i < 12; i++) {
-                assertThat(receive(queue, 100, BY_SETTING, 0))
+                assertThat(receive(queue, 100, GROUP_DEFAULT, 0))
                         .extracting(Job::deliveryCount)
                         .containsExactly(2);
             }
@@ -209,8 +213,8 @@ class WorkQueueTest {
             queues.forEach(queue -> value(queue.create()));
             List<Job> ofFirst = new ArrayList<>();
             for (int i = 0; i < 40; i++) {
-                ofFirst.addAll(receive(queues.getFirst(), 1, BY_SETTING, 0));
-                receive(queues.getLast(), 1, BY_SETTING, 0);
+                ofFirst.addAll(receive(queues.getFirst(), 1, GROUP_DEFAULT, 0));
+                receive(queues.getLast(), 1, GROUP_DEFAULT, 0);
             }
             assertThat(ofFirst).extracting(Job::partition).contains(0, 1);
         }
@@ -227,10 +231,18 @@ class WorkQueueTest {
                 producer.commitTransaction();
             }
             WorkQueue queue = of("markers", "markers");
-            settle(queue, receive(queue, 1, BY_SETTING, 0).getFirst(), Action.ACCEPT, BY_SETTING);
+            settle(
+                    queue,
+                    receive(queue, 1, GROUP_DEFAULT, 0).getFirst(),
+                    Action.ACCEPT,
+                    GROUP_DEFAULT);
             assertThat(counts(queue).oldestTimestampMs()).isPositive();
 
-            settle(queue, receive(queue, 1, BY_SETTING, 0).getFirst(), Action.ACCEPT, BY_SETTING);
+            settle(
+                    queue,
+                    receive(queue, 1, GROUP_DEFAULT, 0).getFirst(),
+                    Action.ACCEPT,
+                    GROUP_DEFAULT);
             await().until(() -> counts(queue).startOffset() == 4);
             assertThat(counts(queue).lag()).isZero();
         }
@@ -249,10 +261,10 @@ class WorkQueueTest {
             producer.send(new ProducerRecord<>("long-scan", "other", "")).get();
             WorkQueue queue = of("long-scan", "long-scan");
 
-            assertThat(receive(queue, 1, BY_SETTING, 0))
+            assertThat(receive(queue, 1, GROUP_DEFAULT, 0))
                     .extracting(Job::offset)
                     .containsExactly(0L);
-            assertThat(receive(queue, 1, BY_SETTING, 0))
+            assertThat(receive(queue, 1, GROUP_DEFAULT, 0))
                     .extracting(Job::offset)
                     .containsExactly(30L);
         }

@@ -3,7 +3,7 @@ package io.taffrail.broker.queue.api;
 import io.taffrail.broker.queue.QueueDelivery;
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.Queues;
-import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -128,7 +128,7 @@ final class ShareFetchHandler implements ApiHandler {
         if (isClosing) {
             sessions.close(member);
         }
-        Demand demand = demand(exchange, request, QueueCommand.BY_SETTING, null);
+        AcquireOptions demand = demand(exchange, request, QueueCommand.GROUP_DEFAULT, null);
         var fetched =
                 !isClosing && !request.isRenewAck() && request.maxRecords() > 0
                         ? fetch(exchange, keys, demand, request.maxWaitMs(), true)
@@ -159,7 +159,7 @@ final class ShareFetchHandler implements ApiHandler {
         }
         WorkerLocks worker =
                 session == null ? null : sessions.enter(request.groupId(), session, exchange);
-        Demand demand = demand(exchange, request, options.lockMs(), worker);
+        AcquireOptions demand = demand(exchange, request, options.lockMs(), worker);
         var fetched = fetch(exchange, new ArrayList<>(named), demand, request.maxWaitMs(), false);
         var _ =
                 fetched.thenAcceptAsync(
@@ -173,7 +173,7 @@ final class ShareFetchHandler implements ApiHandler {
     private ShareFetchResponseData toGateway(
             Exchange exchange,
             @Nullable WorkerSession session,
-            Demand demand,
+            AcquireOptions demand,
             List<QueueFetch.Result> results) {
         var response = response(exchange, demand, List.of(), results, Map.of(), false);
         WorkerLocks worker = demand.worker();
@@ -194,12 +194,12 @@ final class ShareFetchHandler implements ApiHandler {
         exchange.attempt(() -> exchange.respond(response.get()));
     }
 
-    private Demand demand(
+    private AcquireOptions demand(
             Exchange exchange,
             ShareFetchRequestData request,
             long lockMs,
             @Nullable WorkerLocks worker) {
-        return new Demand(
+        return new AcquireOptions(
                 request.memberId(),
                 Math.max(0, request.maxRecords()),
                 request.shareAcquireMode() == 1,
@@ -245,7 +245,7 @@ final class ShareFetchHandler implements ApiHandler {
     private CompletableFuture<List<QueueFetch.Result>> fetch(
             Exchange exchange,
             List<QueueKey> keys,
-            Demand demand,
+            AcquireOptions demand,
             int maxWaitMs,
             boolean isOfMember) {
         List<QueueFetch.Result> denied = new ArrayList<>();
@@ -253,8 +253,8 @@ final class ShareFetchHandler implements ApiHandler {
             Rejection denial = ShareAcknowledgements.denial(exchange, queues, key);
             return denial != null && denied.add(new QueueFetch.Result(key, null, denial));
         });
-        // With a shared counter, queues that are polled in turn would each keep their first
-        // partition.
+        // Start at a random partition: with a shared counter, a queue could always start at the
+        // same one.
         Collections.rotate(keys, ThreadLocalRandom.current().nextInt());
         var fetch = new QueueFetch(queues, demand, isOfMember);
         int waitMs =
@@ -290,7 +290,7 @@ final class ShareFetchHandler implements ApiHandler {
 
     private ShareFetchResponseData response(
             Exchange exchange,
-            Demand demand,
+            AcquireOptions demand,
             List<QueueKey> named,
             List<QueueFetch.Result> results,
             Map<QueueKey, QueueResult> acknowledged,
@@ -319,7 +319,7 @@ final class ShareFetchHandler implements ApiHandler {
                             : ShareAcknowledgements.denial(exchange, queues, result.key());
             PartitionData data = part.apply(result.key());
             if (delivery != null && (error != null || isGone)) {
-                queues.giveBack(result.key(), demand.holder(), delivery);
+                queues.returnUndelivered(result.key(), demand.holder(), delivery);
             } else if (delivery != null) {
 
                 setDelivery(data, delivery);

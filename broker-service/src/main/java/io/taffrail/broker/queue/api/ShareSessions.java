@@ -10,7 +10,7 @@ import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.protocol.server.Exchange;
-import io.taffrail.protocol.wire.Holding;
+import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.WorkerSession;
 import java.util.ArrayList;
@@ -128,15 +128,15 @@ final class ShareSessions {
      * Records the partitions in which a worker's fetch has locked records, and returns everything
      * that it holds.
      */
-    synchronized Holding leave(
+    synchronized HeldLocks leave(
             Member member, WorkerLocks worker, List<QueueKey> locked, Exchange exchange) {
         if (worker.isClosed()) {
-            return Holding.NOTHING;
+            return HeldLocks.NOTHING;
         }
-        Holding holding = worker.holding();
+        HeldLocks holding = worker.holding();
         if (!exchange.isConnected()) {
             close(member);
-        } else if (holding.equals(Holding.NOTHING)) {
+        } else if (holding.equals(HeldLocks.NOTHING)) {
             close(member, WorkerSession.Step.KEEP);
         } else {
             var _ = update(member, locked, List.of());

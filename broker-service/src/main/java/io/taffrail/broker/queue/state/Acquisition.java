@@ -23,7 +23,7 @@ public final class Acquisition {
     /**
      * @param limit the maximum to which {@code wanted} may be exceeded to finish a batch
      */
-    private Acquisition(Demand demand, long lockMs, int wanted, int limit) {
+    private Acquisition(AcquireOptions demand, long lockMs, int wanted, int limit) {
         this.holder = demand.holder();
         this.worker = demand.worker();
         this.lockMs = lockMs;
@@ -89,7 +89,7 @@ public final class Acquisition {
     /**
      * @param members the number of members that compete for the locks; each gets an equal share
      */
-    static Acquisition of(Demand demand, int members, Runs runs, QueueSettings settings) {
+    static Acquisition of(AcquireOptions demand, int members, Runs runs, QueueSettings settings) {
         int capacity =
                 settings.isOrdered()
                         ? Math.min(settings.locksMax(), runs.readyRecords + runs.acquiredRecords)

@@ -427,7 +427,7 @@ public final class SharePartition {
         return new Snapshot(wallMs, frontier, epochs, totals, runs.unfinished(nowMs));
     }
 
-    public Acquisition begin(Demand demand, int members) {
+    public Acquisition begin(AcquireOptions demand, int members) {
         return Acquisition.of(demand, members, runs, settings);
     }
 

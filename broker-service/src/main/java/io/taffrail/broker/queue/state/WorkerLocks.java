@@ -1,6 +1,6 @@
 package io.taffrail.broker.queue.state;
 
-import io.taffrail.protocol.wire.Holding;
+import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.WorkerSession;
 
 /**
@@ -33,8 +33,8 @@ public final class WorkerLocks {
         isPassedOver = false;
     }
 
-    public synchronized Holding holding() {
-        return new Holding(
+    public synchronized HeldLocks holding() {
+        return new HeldLocks(
                 records,
                 isLimited() && lastAttempts > 0,
                 isLimited() && silentAtCommands == request.commands(),

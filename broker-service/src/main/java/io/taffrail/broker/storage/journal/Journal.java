@@ -139,7 +139,7 @@ public final class Journal {
      * replayed. Call on the log's loop before the log drops data.
      */
     public void forget(String log) throws IOException {
-        // Opening a log must not wait for the commit of others.
+        // Checked without the lock, so that opening a log does not wait for a journal commit.
         if (!logs.contains(log)) {
             return;
         }

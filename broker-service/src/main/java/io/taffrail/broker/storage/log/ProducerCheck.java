@@ -103,7 +103,7 @@ final class ProducerCheck {
                     new Appended(first, last, logAppendTimeOf(first), state.logStartOffset(), true);
             case Verdict.OldDuplicate(long before) ->
                     new Appended(
-                            Appended.FORGOTTEN,
+                            Appended.UNKNOWN_OFFSET,
                             before - 1,
                             BatchHeader.NO_TIMESTAMP,
                             state.logStartOffset(),
@@ -192,7 +192,7 @@ final class ProducerCheck {
             // The marker's offset is unknown, but it is replicated once all preceding records are.
             case DONE ->
                     new Appended(
-                            Appended.FORGOTTEN,
+                            Appended.UNKNOWN_OFFSET,
                             nextOffset - 1,
                             BatchHeader.NO_TIMESTAMP,
                             state.logStartOffset(),

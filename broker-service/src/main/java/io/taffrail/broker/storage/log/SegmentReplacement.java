@@ -16,7 +16,7 @@ import java.util.Queue;
  * Replaces segments with the segment that was rewritten from them.
  *
  * <p>Crash safety: the new segment is completely on disk beforehand. One rename gives its log file
- * a name with the offset range that it covers, and this is the commit point: a start that finds
+ * a name with the offset range that it covers, and this is the commit point: recovery that finds
  * such a name removes the old files and finishes the replacement. Each step is durable before the
  * next.
  *

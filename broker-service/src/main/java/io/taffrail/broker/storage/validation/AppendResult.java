@@ -9,7 +9,7 @@ public sealed interface AppendResult {
     /**
      * The records are in the log, but possibly not synced: see {@code LogView.syncedOffset}.
      *
-     * @param firstOffset {@link #FORGOTTEN} for a duplicate whose offsets are no longer known
+     * @param firstOffset {@link #UNKNOWN_OFFSET} for a duplicate whose offsets are no longer known
      * @param lastOffset for such a duplicate, an offset at or before which it ends
      * @param logAppendTimeMs the timestamp assigned to the records, or -1 if they keep their own
      * @param isDuplicate whether the batch was appended earlier; the offsets are then the original
@@ -23,7 +23,7 @@ public sealed interface AppendResult {
             boolean isDuplicate)
             implements AppendResult {
 
-        public static final long FORGOTTEN = -1;
+        public static final long UNKNOWN_OFFSET = -1;
     }
 
     /** The event after which a rejected append may still succeed. */

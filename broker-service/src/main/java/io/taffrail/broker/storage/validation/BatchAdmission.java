@@ -27,7 +27,7 @@ public final class BatchAdmission {
 
     private final BatchValidator validator;
     private final BatchHeader header = new BatchHeader();
-    private final FaultBudget faultsOfTurn = new FaultBudget();
+    private final RecordErrorLimit faultsOfTurn = new RecordErrorLimit();
 
     /**
      * The ordering keys of batches in the current write that may be accepted later; subsequent

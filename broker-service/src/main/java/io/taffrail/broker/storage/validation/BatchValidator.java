@@ -38,7 +38,7 @@ public final class BatchValidator {
 
     private long maxTimestamp;
     private int maxTimestampDelta;
-    private @Nullable RecordFaults faults;
+    private @Nullable RecordErrors faults;
 
     public BatchValidator() {
         this(HeapLimits.OF_PROCESS, SharedPool.unlimited());
@@ -206,7 +206,7 @@ public final class BatchValidator {
                 config.timestampAfterMaxMs() > Long.MAX_VALUE - nowMs
                         ? Long.MAX_VALUE
                         : nowMs + config.timestampAfterMaxMs();
-        boolean isBounded = !config.isLogAppendTime() && !header.isControl();
+        boolean checksTimestamps = !config.isLogAppendTime() && !header.isControl();
         long maxSeen = BatchHeader.NO_TIMESTAMP;
         int maxSeenDelta = 0;
         try {
@@ -219,7 +219,7 @@ public final class BatchValidator {
                 long timestamp = reader.timestamp();
                 if (needsKey && !reader.hasKey()) {
                     faults().addKeyless(delta);
-                } else if (isBounded
+                } else if (checksTimestamps
                         && timestamp != BatchHeader.NO_TIMESTAMP
                         && (timestamp < oldest || timestamp > newest)) {
                     faults().addTimestamp(delta, timestamp, oldest, newest);
@@ -253,14 +253,14 @@ public final class BatchValidator {
 
     /** Whether the last validated batch may be accepted once more schemas are known. */
     boolean isRetriable() {
-        RecordFaults known = faults;
+        RecordErrors known = faults;
         return known != null && known.isRetriable();
     }
 
-    private RecordFaults faults() {
-        RecordFaults known = faults;
+    private RecordErrors faults() {
+        RecordErrors known = faults;
         if (known == null) {
-            known = new RecordFaults();
+            known = new RecordErrors();
             faults = known;
         }
         return known;
@@ -268,7 +268,7 @@ public final class BatchValidator {
 
     /** The records for which the last validated batch was rejected, if any. */
     List<RecordFault> recordFaults() {
-        RecordFaults known = faults;
+        RecordErrors known = faults;
         return known == null ? List.of() : known.named();
     }
 

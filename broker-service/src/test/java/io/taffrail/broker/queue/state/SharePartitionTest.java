@@ -7,7 +7,7 @@ import io.taffrail.broker.queue.state.Acquisition.Range;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.KeyHash;
-import io.taffrail.protocol.wire.Holding;
+import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.WorkerSession;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,7 +30,7 @@ class SharePartitionTest {
     }
 
     private static List<Range> fetch(SharePartition from, String member, int max, int members) {
-        Acquisition taken = from.begin(new Demand(member, max, true, 0, -1), members);
+        Acquisition taken = from.begin(new AcquireOptions(member, max, true, 0, -1), members);
         from.acquire(taken, 0, Long.MAX_VALUE, 0);
         return taken.ranges();
     }
@@ -168,7 +168,7 @@ class SharePartitionTest {
         if (!from.admits(worker, nowMs)) {
             return List.of();
         }
-        Acquisition taken = from.begin(new Demand("a", max, true, 0, 10_000, worker), 1);
+        Acquisition taken = from.begin(new AcquireOptions("a", max, true, 0, 10_000, worker), 1);
         from.acquire(taken, 0, Long.MAX_VALUE, nowMs);
         return taken.ranges();
     }
@@ -201,7 +201,7 @@ class SharePartitionTest {
         assertThat(worker.holding().records()).isEqualTo(2);
 
         state.releaseAll(worker, Type.RETURN, 0);
-        assertThat(worker.holding()).isEqualTo(Holding.NOTHING);
+        assertThat(worker.holding()).isEqualTo(HeldLocks.NOTHING);
         assertThat(receive(state, worker, 1, 0)).containsExactly(new Range(0, 0, 1));
     }
 
@@ -218,7 +218,7 @@ class SharePartitionTest {
         assertThat(receive(state, drained, 3, 0)).containsExactly(new Range(0, 0, 5));
         assertThat(receive(anotherPartition(), drained, 3, 0)).isEmpty();
         acknowledge(0, 0, Type.ACCEPT);
-        assertThat(drained.holding()).isEqualTo(Holding.NOTHING);
+        assertThat(drained.holding()).isEqualTo(HeldLocks.NOTHING);
     }
 
     @Test
@@ -297,7 +297,7 @@ class SharePartitionTest {
     @Test
     void finishingABatchDoesNotExceedTheLockLimit() {
         state.admit(200);
-        Acquisition taken = state.begin(new Demand("a", 10, false, 0, -1), 1);
+        Acquisition taken = state.begin(new AcquireOptions("a", 10, false, 0, -1), 1);
         state.acquire(taken, 0, 199, 0);
         assertThat(taken.records()).isEqualTo(100);
     }

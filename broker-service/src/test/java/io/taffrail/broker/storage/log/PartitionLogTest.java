@@ -191,7 +191,7 @@ class PartitionLogTest {
         assertThat(at.append(idempotent(7, 0, 10, 2))).isEqualTo(new Appended(10, 11, -1, 0, true));
         assertThat(at.append(idempotent(7, 0, 0, 2)))
                 .as("older, so where it is was forgotten, and it is before the five")
-                .isEqualTo(new Appended(Appended.FORGOTTEN, 1, -1, 0, true));
+                .isEqualTo(new Appended(Appended.UNKNOWN_OFFSET, 1, -1, 0, true));
         assertThat(at.log.view().endOffset()).isEqualTo(12);
     }
 
@@ -213,7 +213,7 @@ class PartitionLogTest {
                 .as("two records are missing before it")
                 .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(at.append(idempotent(7, 0, 100, 2)))
-                .isEqualTo(new Appended(Appended.FORGOTTEN, 1, -1, 0, true));
+                .isEqualTo(new Appended(Appended.UNKNOWN_OFFSET, 1, -1, 0, true));
     }
 
     @Test

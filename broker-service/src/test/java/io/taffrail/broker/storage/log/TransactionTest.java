@@ -149,13 +149,13 @@ class TransactionTest {
         at.appendConfirmed(transactional(P, 0, 0, 1));
         at.markWithNextEpoch(P, 1, ABORT);
 
-        var duplicate = new Appended(Appended.FORGOTTEN, 1, -1, 0, true);
+        var duplicate = new Appended(Appended.UNKNOWN_OFFSET, 1, -1, 0, true);
         assertThat(at.markWithNextEpoch(P, 1, ABORT)).isEqualTo(duplicate);
         assertThat(at.markWithNextEpoch(P, 0, ABORT)).isEqualTo(duplicate);
         at.appendConfirmed(transactional(P, 1, 0, 1));
         assertThat(at.markWithNextEpoch(P, 1, ABORT))
                 .as("replicated when all before it is")
-                .isEqualTo(new Appended(Appended.FORGOTTEN, 2, -1, 0, true));
+                .isEqualTo(new Appended(Appended.UNKNOWN_OFFSET, 2, -1, 0, true));
         assertThat(producer().txnFirstOffset()).isEqualTo(2);
         at.markWithNextEpoch(P, 2, COMMIT);
         assertThat(producer().txnFirstOffset()).isEqualTo(-1);

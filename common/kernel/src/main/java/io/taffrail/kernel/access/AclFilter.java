@@ -68,15 +68,15 @@ public record AclFilter(
                 acl.isAllowed());
     }
 
-    public boolean selects(Acl acl) {
-        return selects(acl.resource())
+    public boolean matches(Acl acl) {
+        return matches(acl.resource())
                 && isSame(principal, acl.principal())
                 && isSame(host, acl.host())
                 && isSame(operation, acl.operation())
                 && isSame(isAllowed, acl.isAllowed());
     }
 
-    private boolean selects(ResourcePattern resource) {
+    private boolean matches(ResourcePattern resource) {
         boolean isOfType =
                 switch (patterns) {
                     case ANY, MATCH -> true;

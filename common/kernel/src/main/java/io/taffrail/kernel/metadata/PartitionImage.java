@@ -95,7 +95,7 @@ public record PartitionImage(
      * How many replicas must be in sync to commit. Replicas that are being added do not raise that
      * number, except that nothing may be committed while the ELR is expected to be complete.
      */
-    public int neededInSync(int minInSyncReplicas) {
+    public int effectiveMinIsr(int minInSyncReplicas) {
         return Math.min(
                 minInSyncReplicas, replicas.size() - (elr.isEmpty() ? addingReplicas.size() : 0));
     }

@@ -46,7 +46,7 @@ public final class AccessDescriptions {
         return new DescribeAclsResponseData()
                 .setResources(
                         AclMessages.resources(
-                                access.acls().stream().filter(filter::selects).toList()));
+                                access.acls().stream().filter(filter::matches).toList()));
     }
 
     /** Lists each user's mechanisms, but nothing from which a password could be guessed. */

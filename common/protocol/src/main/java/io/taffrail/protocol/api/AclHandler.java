@@ -93,7 +93,7 @@ public final class AclHandler implements ApiHandler {
         long matchesLeft = (long) acls.size() + REPEATED_MATCHES_MAX;
         for (var listed : request.filters()) {
             try {
-                matchesLeft -= acls.stream().filter(AclMessages.filter(listed)::selects).count();
+                matchesLeft -= acls.stream().filter(AclMessages.filter(listed)::matches).count();
             } catch (IllegalArgumentException invalid) {
                 // It matches nothing, and the controller reports why.
             }

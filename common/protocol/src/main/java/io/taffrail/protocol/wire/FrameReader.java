@@ -39,7 +39,8 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
                     @Override
                     public ByteBuf allocate(
                             ByteBufAllocator allocator, int frameBytes, int capacityBytes) {
-                        // A larger size may come from a peer that speaks another protocol.
+                        // Do not preallocate a very large frame: its size is invalid if the peer
+                        // uses another protocol.
                         return frameBytes > TRUSTED_BYTES_MAX
                                 ? Gate.super.allocate(allocator, frameBytes, capacityBytes)
                                 : Unpooled.wrappedBuffer(new byte[frameBytes]).clear();

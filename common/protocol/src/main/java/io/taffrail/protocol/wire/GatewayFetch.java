@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * queue, and locks records under a token, with which any gateway can settle them ({@link
  * QueueCommand}).
  *
- * @param lockMs the lock duration, or {@link QueueCommand#BY_SETTING}
+ * @param lockMs the lock duration, or {@link QueueCommand#GROUP_DEFAULT}
  */
 public record GatewayFetch(long lockMs) {
 
@@ -37,7 +37,7 @@ public record GatewayFetch(long lockMs) {
     }
 
     public @Nullable Rejection rejection() {
-        return lockMs == QueueCommand.BY_SETTING
+        return lockMs == QueueCommand.GROUP_DEFAULT
                         || (lockMs > 0 && lockMs <= ShareConfigs.LOCK_MS_MAX)
                 ? null
                 : new Rejection(

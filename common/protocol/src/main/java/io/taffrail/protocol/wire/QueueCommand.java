@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One action on a group's progress in partitions of one topic. It needs no session.
  *
- * @param millis the delay of a release, or the lock duration of a renewal; {@link #BY_SETTING} uses
- *     the group's setting
+ * @param millis the delay of a release, or the lock duration of a renewal; {@link #GROUP_DEFAULT}
+ *     uses the group's setting
  * @param reason the reason for a rejection, for the dead letter
  */
 public record QueueCommand(
@@ -24,7 +24,7 @@ public record QueueCommand(
         @Nullable String reason,
         List<Item> items) {
 
-    public static final long BY_SETTING = -1;
+    public static final long GROUP_DEFAULT = -1;
     public static final int REASON_LENGTH_MAX = 500;
 
     /** The position of a constant is its code on the wire. */
@@ -69,7 +69,7 @@ public record QueueCommand(
     }
 
     public static QueueCommand of(String group, UUID topicId, Action action, List<Item> items) {
-        return new QueueCommand(group, topicId, action, BY_SETTING, null, items);
+        return new QueueCommand(group, topicId, action, GROUP_DEFAULT, null, items);
     }
 
     public QueueCommand with(List<Item> others) {
@@ -85,7 +85,7 @@ public record QueueCommand(
     public @Nullable Rejection rejection() {
         long min = action == Action.RENEW ? 1 : 0;
         long max = action == Action.RENEW ? ShareConfigs.LOCK_MS_MAX : ShareConfigs.DELAY_MS_MAX;
-        if (millis != BY_SETTING && (millis < min || millis > max)) {
+        if (millis != GROUP_DEFAULT && (millis < min || millis > max)) {
             return new Rejection(
                     ErrorCode.INVALID_REQUEST,
                     "a duration of %d ms is out of range: use %d to %d"

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tagged field that assigns a {@link GatewayFetch} to a worker's share session. The response
- * has the worker's {@link Holding}. A fetch without partitions only returns that.
+ * has the worker's {@link HeldLocks}. A fetch without partitions only returns that.
  *
  * @param limit the number of records that the worker may hold at this broker, or {@link #UNLIMITED}
  * @param isBusyElsewhere whether it holds records at another broker

@@ -61,7 +61,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 
 /**
- * The controllers of the admin API. Spring instantiates the imported classes by constructor
+ * The REST controllers of the admin API. Spring instantiates the imported classes by constructor
  * injection.
  */
 @Configuration(proxyBeanMethods = false)

@@ -13,8 +13,8 @@ import io.taffrail.gateway.dashboard.live.LiveFeeds;
 import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.link.AuthorizedClients;
 import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.origin.AllowedOrigins;
 import io.taffrail.gateway.origin.OriginFilter;
@@ -216,7 +216,7 @@ public class GatewayWebConfiguration {
     /** Runs after authentication, for all paths. */
     @Bean
     FilterRegistrationBean<RouteFilter> routeFilter(
-            ClusterMetadata metadata, ClusterForUsers ports) {
+            ClusterMetadata metadata, AuthorizedClients ports) {
         var accounts = new Accounts(metadata, ports);
         var trail =
                 new AuditTrail(

@@ -9,9 +9,9 @@ import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.lag.LagWatch;
+import io.taffrail.gateway.link.AuthorizedClients;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ConditionalWriter;
@@ -65,7 +65,7 @@ class RecordsConfiguration {
     TopicDirectory topicDirectory(
             GatewayConfig config,
             ClusterMetadata metadata,
-            ClusterForUsers cluster,
+            AuthorizedClients cluster,
             GatewayTime time) {
         return new TopicDirectory(
                 metadata,
@@ -231,7 +231,7 @@ class RecordsConfiguration {
     QueueServices queueServices(
             ObjectProvider<WorkQueue.Directory> queues,
             ClusterMetadata metadata,
-            ClusterForUsers cluster,
+            AuthorizedClients cluster,
             EndpointSchemas schemas,
             RequestMemory memory,
             OpenStreams streams,

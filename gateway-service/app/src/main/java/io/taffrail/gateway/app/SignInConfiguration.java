@@ -15,7 +15,7 @@ import io.taffrail.gateway.app.signin.TokensController;
 import io.taffrail.gateway.http.ProxyErrors;
 import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.gateway.link.Accounts;
-import io.taffrail.gateway.link.ClusterForUsers;
+import io.taffrail.gateway.link.AuthorizedClients;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.rest.v3.UnknownPaths;
 import io.taffrail.gateway.tomcat.QueryTokenValve;
@@ -62,7 +62,7 @@ class SignInConfiguration {
             GatewayProperties properties,
             CallerPermissions rights,
             ClusterMetadata metadata,
-            ClusterForUsers ports,
+            AuthorizedClients ports,
             GatewayTime time,
             MeterRegistry meters,
             Environment environment) {

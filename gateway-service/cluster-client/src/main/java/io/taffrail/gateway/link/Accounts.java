@@ -16,9 +16,9 @@ public final class Accounts {
     private static final int PROPAGATION_TIMEOUT_MS = 10_000;
 
     private final ClusterMetadata metadata;
-    private final ClusterForUsers ports;
+    private final AuthorizedClients ports;
 
-    public Accounts(ClusterMetadata metadata, ClusterForUsers ports) {
+    public Accounts(ClusterMetadata metadata, AuthorizedClients ports) {
         this.metadata = metadata;
         this.ports = ports;
     }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.protocol.wire.Holding;
+import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
@@ -19,12 +19,12 @@ public interface QueueSession {
      * Locks up to {@code recordsMax} of the records that are available now, at one leader.
      *
      * @param bytesMax can be exceeded by the first batch
-     * @param lockMs or {@link QueueCommand#BY_SETTING}
+     * @param lockMs or {@link QueueCommand#GROUP_DEFAULT}
      */
     CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs);
 
     /** What the leaders last reported. */
-    Holding holding();
+    HeldLocks holding();
 
     /** Updates {@link #holding}, and keeps the connections from becoming idle. */
     void refresh();

@@ -56,7 +56,7 @@ public final class MemoryAccess implements AccessAdmin {
 
     @Override
     public CompletableFuture<CallResult<List<Acl>>> acls(AclFilter filter) {
-        return given(access().acls().stream().filter(filter::selects).toList());
+        return given(access().acls().stream().filter(filter::matches).toList());
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class MemoryAccess implements AccessAdmin {
 
     @Override
     public CompletableFuture<CallResult<List<Acl>>> removeAcls(AclFilter filter) {
-        List<Acl> gone = access().acls().stream().filter(filter::selects).toList();
+        List<Acl> gone = access().acls().stream().filter(filter::matches).toList();
         gone.forEach(acl -> cluster.apply(new AclRemoved(acl)));
         return given(gone);
     }

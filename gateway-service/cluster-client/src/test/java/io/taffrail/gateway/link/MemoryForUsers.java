@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * An in-memory cluster for users with restricted permissions. It rejects a whole request by its
  * first required permission, with the errors of a real cluster.
  */
-public final class MemoryForUsers implements ClusterForUsers {
+public final class MemoryForUsers implements AuthorizedClients {
 
     private final MemoryCluster cluster;
     private final MemoryOperations operations;

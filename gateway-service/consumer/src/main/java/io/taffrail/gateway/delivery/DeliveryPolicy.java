@@ -55,9 +55,10 @@ public final class DeliveryPolicy {
 
     /** How to settle a record. RETURN spends no attempt. */
     public record Settlement(Action action, long delayMs) {
-        static final Settlement ACCEPT = new Settlement(Action.ACCEPT, QueueCommand.BY_SETTING);
-        static final Settlement RELEASE = new Settlement(Action.RELEASE, QueueCommand.BY_SETTING);
-        static final Settlement REJECT = new Settlement(Action.REJECT, QueueCommand.BY_SETTING);
+        static final Settlement ACCEPT = new Settlement(Action.ACCEPT, QueueCommand.GROUP_DEFAULT);
+        static final Settlement RELEASE =
+                new Settlement(Action.RELEASE, QueueCommand.GROUP_DEFAULT);
+        static final Settlement REJECT = new Settlement(Action.REJECT, QueueCommand.GROUP_DEFAULT);
         public static final Settlement RETURN = new Settlement(Action.RETURN, 0);
     }
 

@@ -83,7 +83,7 @@ record ImageTally(
     private static boolean isBelowMinimum(
             EffectiveConfigs configs, String topic, PartitionImage partition) {
         int min = configs.topicInt(topic, TopicConfigs.MIN_INSYNC_REPLICAS);
-        return partition.isr().size() < partition.neededInSync(min);
+        return partition.isr().size() < partition.effectiveMinIsr(min);
     }
 
     private static final class Walk {

@@ -155,7 +155,7 @@ public final class TopicDirectory {
         return partition != null
                 && (!partition.hasLeader()
                         || partition.isr().size()
-                                < partition.neededInSync(rules(id.topic()).minInSyncReplicas()));
+                                < partition.effectiveMinIsr(rules(id.topic()).minInSyncReplicas()));
     }
 
     /** The topic's schema validation requirements. */

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.queue;
 
 import io.taffrail.gateway.consume.OpenStreams;
+import io.taffrail.gateway.link.AuthorizedClients;
 import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.memory.RequestMemory;
@@ -18,7 +18,7 @@ import io.taffrail.kernel.runtime.Clock;
 public record QueueServices(
         CallResult<WorkQueue.Directory> directory,
         ClusterMetadata metadata,
-        ClusterForUsers cluster,
+        AuthorizedClients cluster,
         KnownSchemas schemas,
         RequestMemory memory,
         OpenStreams streams,

@@ -292,7 +292,7 @@ public final class QueueWorker {
                 });
     }
 
-    /** Unlocks records that did not reach the client, without spending an attempt. */
+    /** Releases records that did not reach the client, without increasing their delivery count. */
     public void returnUndelivered(List<String> receipts, long delayMs) {
         if (!receipts.isEmpty()) {
             var _ = settle(receipts, Action.RETURN, delayMs, null).join();
@@ -301,7 +301,7 @@ public final class QueueWorker {
     }
 
     /** Whether {@link #receive} delivered nothing, but a later call may. */
-    public static boolean isWorthRepeating(CallResult<List<String>> result) {
+    public static boolean shouldRetry(CallResult<List<String>> result) {
         return result.fold(
                 List::isEmpty,
                 why ->

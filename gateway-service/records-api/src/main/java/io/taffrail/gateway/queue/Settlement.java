@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A worker's request to acknowledge, release, reject or renew records.
  *
  * @param millis the delay of a nack, the lock duration of a renewal, or {@link
- *     QueueCommand#BY_SETTING}
+ *     QueueCommand#GROUP_DEFAULT}
  */
 public record Settlement(Kind kind, List<String> receipts, long millis, @Nullable String reason) {
 
@@ -77,7 +77,8 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
         return new Settlement(
                 kind,
                 receipts,
-                fields.number(kind == Kind.NACK ? "delay_ms" : "lock_ms", QueueCommand.BY_SETTING),
+                fields.number(
+                        kind == Kind.NACK ? "delay_ms" : "lock_ms", QueueCommand.GROUP_DEFAULT),
                 fields.has("reason") ? fields.text("reason", "") : null);
     }
 

@@ -63,7 +63,7 @@ final class QueueCommands {
         require(
                 limit >= 1 && limit <= QueueWorker.LIMIT_MAX,
                 "\"limit\" is %d: use 1 to %d".formatted(limit, QueueWorker.LIMIT_MAX));
-        long lockMs = fields.number("lock_ms", QueueCommand.BY_SETTING);
+        long lockMs = fields.number("lock_ms", QueueCommand.GROUP_DEFAULT);
         Rejection rejection = new GatewayFetch(lockMs).rejection();
         if (rejection != null) {
             throw new IllegalArgumentException(rejection.message());

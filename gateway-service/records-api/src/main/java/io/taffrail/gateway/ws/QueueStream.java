@@ -12,7 +12,7 @@ import io.taffrail.gateway.stream.Credit;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.protocol.wire.Holding;
+import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.protocol.wire.WorkerSession.Step;
@@ -82,11 +82,11 @@ final class QueueStream {
 
     private @Nullable Rejection deliver(int wanted) throws IOException, InterruptedException {
         CallResult<List<String>> result = worker.receive(wanted, command.options(), this::offer);
-        boolean isWorthRepeating = QueueWorker.isWorthRepeating(result);
+        boolean isWorthRepeating = QueueWorker.shouldRetry(result);
         if (!isWorthRepeating && result instanceof CallResult.Failure<?>(Rejection why)) {
             return why;
         }
-        Holding holding = session.holding();
+        HeldLocks holding = session.holding();
         if (holding.room(command.options().limit()) == 0) {
             boolean isHanging = holding.isSilent() && holding.records() == 0 && wanted() > 0;
             // A command ends the wait, and shows that the client is active.
@@ -143,7 +143,7 @@ final class QueueStream {
     CompletableFuture<List<QueueResult>> settle(Settlement requested) {
         boolean isRenewal = requested.kind() == Settlement.Kind.RENEW;
         Settlement effective =
-                isRenewal && requested.millis() == QueueCommand.BY_SETTING
+                isRenewal && requested.millis() == QueueCommand.GROUP_DEFAULT
                         ? new Settlement(
                                 requested.kind(),
                                 requested.receipts(),

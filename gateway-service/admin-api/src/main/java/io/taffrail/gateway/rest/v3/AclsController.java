@@ -150,7 +150,7 @@ public final class AclsController {
                 request,
                 clusterId,
                 List.of(),
-                cluster.image(clusterId).access().acls().stream().filter(filter::selects).toList());
+                cluster.image(clusterId).access().acls().stream().filter(filter::matches).toList());
         List<Acl> removed = remove(filter);
         cluster.awaitVisible(image -> image.access().acls().stream().noneMatch(removed::contains));
         return new AclList(

@@ -7,12 +7,12 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.AccessAdmin;
 import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.link.AuthorizedClients;
 import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.GroupAdmin;
@@ -53,12 +53,15 @@ public final class Cluster {
     private static final int VISIBILITY_TIMEOUT_MS = 10_000;
 
     private final ClusterMetadata metadata;
-    private final ClusterForUsers ports;
+    private final AuthorizedClients ports;
     private final TopicDirectory topics;
     private final TopicUse use;
 
     public Cluster(
-            ClusterMetadata metadata, ClusterForUsers ports, TopicDirectory topics, TopicUse use) {
+            ClusterMetadata metadata,
+            AuthorizedClients ports,
+            TopicDirectory topics,
+            TopicUse use) {
         this.use = use;
         this.metadata = metadata;
         this.ports = ports;

@@ -86,7 +86,7 @@ class CompressedBacklogTest {
     })
     void pagesStreamsAndSearches(String query, String accept) throws Exception {
         String path = "/topics/packed/" + query + "from=earliest&limit=" + COUNT;
-        var response = http.ask("GET", path, "", "Accept", accept);
+        var response = http.request("GET", path, "", "Accept", accept);
         assertThat(response.statusCode()).as(response::body).isEqualTo(200);
         assertThat(offsets(response.body())).isEqualTo(ALL);
     }

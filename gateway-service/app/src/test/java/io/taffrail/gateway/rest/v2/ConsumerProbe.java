@@ -31,7 +31,7 @@ final class ConsumerProbe {
         this.gateway = gateway;
     }
 
-    HttpResponse<String> ask(String method, String path, String body, String... headers)
+    HttpResponse<String> request(String method, String path, String body, String... headers)
             throws IOException, InterruptedException {
         var request =
                 HttpRequest.newBuilder(URI.create(gateway.uri(path).toString()))
@@ -48,11 +48,11 @@ final class ConsumerProbe {
     }
 
     HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
-        return ask("POST", path, body, "Content-Type", V2);
+        return request("POST", path, body, "Content-Type", V2);
     }
 
     HttpResponse<String> get(String path) throws IOException, InterruptedException {
-        return ask("GET", path, "");
+        return request("GET", path, "");
     }
 
     /** Creates an instance and returns its path. */

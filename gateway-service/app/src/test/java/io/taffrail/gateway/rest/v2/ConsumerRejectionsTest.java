@@ -58,7 +58,7 @@ class ConsumerRejectionsTest {
                         + "\"consumer.request.timeout.ms\":1000,\"isolation.level\":"
                         + "\"read_committed\",\"client.id\":{\"a\":[1]}}";
         for (String type : new String[] {"application/json", ConsumerProbe.V2, "text/plain"}) {
-            var response = http.ask("POST", "/consumers/lenient", body, "Content-Type", type);
+            var response = http.request("POST", "/consumers/lenient", body, "Content-Type", type);
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         }
         assertThat(http.post("/consumers/lenient", "").statusCode()).isEqualTo(200);
@@ -73,7 +73,7 @@ class ConsumerRejectionsTest {
     @Test
     void unknownResourcesAre404() throws Exception {
         assertRejected(http.get("/consumers/none/instances/x/records"), 404, 40403);
-        assertRejected(http.ask("DELETE", "/consumers/none/instances/x", ""), 404, 40403);
+        assertRejected(http.request("DELETE", "/consumers/none/instances/x", ""), 404, 40403);
         String path = http.consumer("missing", "{}");
         assertRejected(
                 http.post(
@@ -88,7 +88,7 @@ class ConsumerRejectionsTest {
                 404,
                 40401);
         assertRejected(http.get(path + "/what"), 404, 404);
-        assertThat(http.ask("PUT", path + "/records", "").statusCode()).isEqualTo(405);
+        assertThat(http.request("PUT", path + "/records", "").statusCode()).isEqualTo(405);
     }
 
     @Test
@@ -113,7 +113,7 @@ class ConsumerRejectionsTest {
                 40903);
         http.post(path + "/subscription", "{\"topics\":[\"known\"]}");
         assertRejected(http.post(path + "/assignments", partitions), 409, 40903);
-        http.ask("DELETE", path + "/subscription", "");
+        http.request("DELETE", path + "/subscription", "");
         assertThat(http.post(path + "/assignments", partitions).statusCode()).isEqualTo(204);
         assertRejected(http.post(path + "/subscription", "{\"topics\":[\"known\"]}"), 409, 40903);
     }
@@ -134,10 +134,10 @@ class ConsumerRejectionsTest {
     void aFormatOtherThanTheConsumersIsNotAcceptable() throws Exception {
         String path = http.subscribed("accepting", "known", "\"name\":null");
         String binary = "application/vnd.kafka.binary.v2+json";
-        assertRejected(http.ask("GET", path + "/records", "", "Accept", binary), 406, 40601);
-        assertRejected(http.ask("GET", path + "/records", "", "Accept", "text/html"), 406, 406);
+        assertRejected(http.request("GET", path + "/records", "", "Accept", binary), 406, 40601);
+        assertRejected(http.request("GET", path + "/records", "", "Accept", "text/html"), 406, 406);
         for (String accept : new String[] {"*/*", "application/json", ConsumerProbe.V2}) {
-            var response = http.ask("GET", path + "/records?timeout=0", "", "Accept", accept);
+            var response = http.request("GET", path + "/records?timeout=0", "", "Accept", accept);
             assertThat(response.statusCode()).isEqualTo(200);
         }
     }
@@ -176,7 +176,7 @@ class ConsumerRejectionsTest {
             assertRejected(response, 429, 42901);
             assertThat(response.headers().firstValue("Retry-After")).isPresent();
             assertThat(response.body()).contains("taffrail.gateway.consumers-max");
-            probe.ask("DELETE", path, "");
+            probe.request("DELETE", path, "");
             probe.consumer("many", "{}");
         }
     }

@@ -49,7 +49,7 @@ class ConsumersTest {
         http.produce("first", "1", "{\"a\":2}", "\"three\"");
         String path = http.subscribed("first-group", "first", "\"name\":\"c1\"");
         assertThat(path).isEqualTo("/consumers/first-group/instances/c1");
-        var response = http.ask("GET", path + "/records?timeout=10000", "", "Accept", JSON_V2);
+        var response = http.request("GET", path + "/records?timeout=10000", "", "Accept", JSON_V2);
         assertThat(values(response)).hasSize(3);
         assertThat(response.headers().firstValue("Content-Type")).hasValue(JSON_V2);
         assertThat(response.headers().firstValue("Kafka-Batch")).hasValue("1");
@@ -97,7 +97,7 @@ class ConsumersTest {
         Thread.ofVirtual().start(poll);
         await().until(() -> http.post(path + "/offsets", "").body().contains("committed"));
 
-        http.ask("DELETE", path, "");
+        http.request("DELETE", path, "");
 
         assertThat(poll.get().statusCode()).isEqualTo(404);
         assertThat(gateway.groups().committed("gathered-group").values()).containsOnly(0L);
@@ -140,7 +140,7 @@ class ConsumersTest {
         String path =
                 http.subscribed("deleted-group", "deleted", "\"auto.commit.enable\":\"true\"");
         assertThat(values(http.get(path + "/records?timeout=10000"))).hasSize(2);
-        assertThat(http.ask("DELETE", path, "", "Accept", V2).statusCode()).isEqualTo(204);
+        assertThat(http.request("DELETE", path, "", "Accept", V2).statusCode()).isEqualTo(204);
         assertThat(gateway.groups().committed("deleted-group"))
                 .containsEntry(new TopicPartition("deleted", 0), 2L);
         assertThat(gateway.groups().memberCount("deleted-group")).isZero();
@@ -167,7 +167,7 @@ class ConsumersTest {
         String committed =
                 "{\"offsets\":[{\"topic\":\"committing\",\"partition\":0,\"offset\":1,"
                         + "\"metadata\":\"\"}]}";
-        assertThat(http.ask("GET", path + "/offsets", requested).body()).isEqualTo(committed);
+        assertThat(http.request("GET", path + "/offsets", requested).body()).isEqualTo(committed);
         assertThat(http.get(path + "/offsets?partition=committing:0").body()).isEqualTo(committed);
         http.post(
                 path + "/offsets",
@@ -246,7 +246,7 @@ class ConsumersTest {
                     "{\"partitions\":[{\"topic\":\"formats\",\"partition\":0}]}");
             String mediaType = "application/vnd.kafka." + expected[0] + ".v2+json";
             var response =
-                    http.ask("GET", path + "/records?timeout=10000", "", "Accept", mediaType);
+                    http.request("GET", path + "/records?timeout=10000", "", "Accept", mediaType);
             assertThat(response.body()).contains(expected[1]);
             assertThat(response.headers().firstValue("Content-Type")).hasValue(mediaType);
         }
@@ -262,7 +262,7 @@ class ConsumersTest {
         gateway.cluster().addTopic("pattern-b", 1);
         http.produce("pattern-b", "1");
         assertThat(values(http.get(path + "/records?timeout=10000"))).hasSize(1);
-        assertThat(http.ask("DELETE", path + "/subscription", "").statusCode()).isEqualTo(204);
+        assertThat(http.request("DELETE", path + "/subscription", "").statusCode()).isEqualTo(204);
         assertThat(http.get(path + "/subscription").body()).isEqualTo("{\"topics\":[]}");
     }
 

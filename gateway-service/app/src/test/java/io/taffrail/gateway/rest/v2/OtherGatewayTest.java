@@ -78,8 +78,9 @@ class OtherGatewayTest {
         assertThat(records.headers().firstValue("Kafka-Batch")).hasValue("1");
         assertThat(atTwo.post(path + "/offsets", "").statusCode()).isEqualTo(200);
         String requested = "{\"partitions\":[{\"topic\":\"found\",\"partition\":0}]}";
-        assertThat(atTwo.ask("GET", path + "/offsets", requested).body()).contains("\"offset\":2");
-        assertThat(atTwo.ask("DELETE", path, "").statusCode()).isEqualTo(204);
+        assertThat(atTwo.request("GET", path + "/offsets", requested).body())
+                .contains("\"offset\":2");
+        assertThat(atTwo.request("DELETE", path, "").statusCode()).isEqualTo(204);
         var gone = atTwo.get(path + "/records");
         assertThat(gone.statusCode()).isEqualTo(404);
         assertThat(errorCode(gone)).isEqualTo(40403);
@@ -120,7 +121,7 @@ class OtherGatewayTest {
     @Test
     void anInstancesUrlUsesTheLoadBalancersAddress() throws Exception {
         var response =
-                atOne.ask(
+                atOne.request(
                         "POST",
                         "/consumers/a%20b",
                         "{\"name\":\"c d\"}",

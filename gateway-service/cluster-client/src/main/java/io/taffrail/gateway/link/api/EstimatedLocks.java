@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Received;
 import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.RulesLevels;
-import io.taffrail.protocol.wire.Holding;
+import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ final class EstimatedLocks {
         }
     }
 
-    synchronized Holding holding(long commands, long nowMs) {
+    synchronized HeldLocks holding(long commands, long nowMs) {
         boolean hasLastAttempt = false;
         for (var locks = byReceipt.values().iterator(); locks.hasNext(); ) {
             Lock lock = locks.next();
@@ -74,7 +74,7 @@ final class EstimatedLocks {
                 hasLastAttempt |= lock.isLastAttempt;
             }
         }
-        return new Holding(byReceipt.size(), hasLastAttempt, silentAtCommands == commands, false);
+        return new HeldLocks(byReceipt.size(), hasLastAttempt, silentAtCommands == commands, false);
     }
 
     synchronized List<String> receipts() {

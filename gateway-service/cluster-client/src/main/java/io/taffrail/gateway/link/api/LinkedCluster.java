@@ -1,9 +1,9 @@
 package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.AccessAdmin;
+import io.taffrail.gateway.link.AuthorizedClients;
 import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * The gateway's connection to the cluster: one client for all nodes, and the controller link, which
  * starts once the controllers' addresses are known. Until then the metadata is empty.
  */
-public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, AutoCloseable {
+public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, AutoCloseable {
 
     /**
      * High enough that no request is rejected when all subscribers reconnect at once, each with a

@@ -73,7 +73,7 @@ final class QueueWatches {
 
     private void watch(QueueId queue, QueueAddress address, List<Integer> partitions, int lane) {
         var request =
-                address.request(partitions, 0, QueueCommand.BY_SETTING).setMaxWaitMs(WATCH_MS);
+                address.request(partitions, 0, QueueCommand.GROUP_DEFAULT).setMaxWaitMs(WATCH_MS);
         if (address.send(requests, FIRST_LANE + lane, request)
                 .join()
                 .fold(QueueWatches::hasError, _ -> true)) {

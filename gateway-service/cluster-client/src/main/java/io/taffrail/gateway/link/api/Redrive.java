@@ -30,7 +30,8 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
     CallResult<Redriven> run(int lettersMax) {
         QueueSession session = letters.open();
         try {
-            return session.receive(lettersMax, WorkQueue.REDRIVE_BYTES_MAX, QueueCommand.BY_SETTING)
+            return session.receive(
+                            lettersMax, WorkQueue.REDRIVE_BYTES_MAX, QueueCommand.GROUP_DEFAULT)
                     .flatMap(this::redrive);
         } finally {
             var _ = session.close(WorkerSession.Step.KEEP);
@@ -76,7 +77,7 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
             (isDeleted || results.get(i).error() == null ? done : postponed).add(letter.receipt());
         }
         // Dead letters that cannot be settled count as remaining.
-        var _ = letters.settle(done, Action.ACCEPT, QueueCommand.BY_SETTING, null).join();
+        var _ = letters.settle(done, Action.ACCEPT, QueueCommand.GROUP_DEFAULT, null).join();
         var _ = letters.settle(postponed, Action.RETURN, REDRIVE_RETRY_MS, null).join();
         int redriven = own.size() - deleted.size() - postponed.size();
         return CallResult.of(

@@ -16,7 +16,7 @@ import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.wire.Holding;
+import io.taffrail.protocol.wire.HeldLocks;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
@@ -56,7 +56,7 @@ final class WireQueueSession implements QueueSession {
     private final EstimatedLocks estimated = new EstimatedLocks();
 
     /** The leaders at which the worker has a session. */
-    private final Map<QueueAddress, Holding> reported = new HashMap<>();
+    private final Map<QueueAddress, HeldLocks> reported = new HashMap<>();
 
     WireQueueSession(
             NodeRequests requests,
@@ -100,7 +100,7 @@ final class WireQueueSession implements QueueSession {
             if (!leaders.containsKey(address)) {
                 var _ = close(address, Step.RETURN);
             } else if (isLimited() && !address.equals(order.getFirst().getKey())) {
-                // With an outdated count, only this leader could refill its slots.
+                // Refresh the lock count, so that other leaders can use the freed capacity.
                 refresh(address);
             }
         }
@@ -140,7 +140,7 @@ final class WireQueueSession implements QueueSession {
             }
         }
         var received = new Received(parts, response.acquisitionLockTimeoutMs());
-        if (isLimited() && !parts.isEmpty() && Holding.of(response) == null) {
+        if (isLimited() && !parts.isEmpty() && HeldLocks.of(response) == null) {
             var configs = EffectiveConfigs.ofCluster(requests.image());
             estimated.add(
                     received,
@@ -155,7 +155,7 @@ final class WireQueueSession implements QueueSession {
     private CallResult<ShareFetchResponseData> exchange(
             QueueAddress address, ShareFetchRequestData request) {
         boolean isOpen = reported.remove(address) != null;
-        Holding elsewhere = holding();
+        HeldLocks elsewhere = holding();
         int room = isLimited() ? elsewhere.room(limit) : limit;
         request.setMaxRecords(Math.min(request.maxRecords(), room));
         if (isOpen || queue.hasWorkerSessions()) {
@@ -163,11 +163,11 @@ final class WireQueueSession implements QueueSession {
                     .addTo(request);
         }
         CallResult<ShareFetchResponseData> result = send(address, request).join();
-        Holding holding =
+        HeldLocks holding =
                 result instanceof CallResult.Success<ShareFetchResponseData>(var response)
-                        ? Holding.of(response)
+                        ? HeldLocks.of(response)
                         : null;
-        if (holding != null && !holding.equals(Holding.NOTHING)) {
+        if (holding != null && !holding.equals(HeldLocks.NOTHING)) {
             reported.put(address, holding);
         }
         return result;
@@ -205,9 +205,9 @@ final class WireQueueSession implements QueueSession {
     }
 
     @Override
-    public Holding holding() {
+    public HeldLocks holding() {
         return reported.values().stream()
-                .reduce(estimated.holding(commands.get(), stopwatchMs()), Holding::plus);
+                .reduce(estimated.holding(commands.get(), stopwatchMs()), HeldLocks::plus);
     }
 
     @Override
@@ -216,7 +216,7 @@ final class WireQueueSession implements QueueSession {
     }
 
     private void refresh(QueueAddress address) {
-        var _ = exchange(address, address.request(List.of(), 0, QueueCommand.BY_SETTING));
+        var _ = exchange(address, address.request(List.of(), 0, QueueCommand.GROUP_DEFAULT));
     }
 
     @Override
@@ -241,14 +241,17 @@ final class WireQueueSession implements QueueSession {
         if (step != Step.KEEP && !receipts.isEmpty()) {
             closing.add(
                     queue.settle(
-                            receipts, Action.valueOf(step.name()), QueueCommand.BY_SETTING, null));
+                            receipts,
+                            Action.valueOf(step.name()),
+                            QueueCommand.GROUP_DEFAULT,
+                            null));
         }
         return CompletableFuture.allOf(closing.toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<?> close(QueueAddress address, Step step) {
         reported.remove(address);
-        var request = address.request(List.of(), 0, QueueCommand.BY_SETTING);
+        var request = address.request(List.of(), 0, QueueCommand.GROUP_DEFAULT);
         return send(address, new WorkerSession(id, step, 0, false, 0).addTo(request));
     }
 }

@@ -5,7 +5,7 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
-import io.taffrail.gateway.coordinator.group.offsets.OffsetOpened;
+import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public final class GroupRecords implements CoordinatorRecordCodec<GroupEntry> {
     public ByteBuffer key(GroupEntry entry) {
         return switch (entry) {
             case OffsetCommitted offset -> OffsetRecords.key(offset);
-            case OffsetOpened open -> OpenOffsetRecords.key(open);
+            case PendingOffsetChanged open -> OpenOffsetRecords.key(open);
             case ClassicEntry classic -> ClassicRecords.key(classic);
             case ConsumerEntry consumer -> ConsumerRecords.key(consumer);
             case ShareEntry share -> ShareRecords.key(share);
@@ -33,7 +33,7 @@ public final class GroupRecords implements CoordinatorRecordCodec<GroupEntry> {
     public @Nullable ByteBuffer value(GroupEntry entry) {
         return switch (entry) {
             case OffsetCommitted offset -> OffsetRecords.value(offset);
-            case OffsetOpened open -> OpenOffsetRecords.value(open);
+            case PendingOffsetChanged open -> OpenOffsetRecords.value(open);
             case ClassicEntry classic -> ClassicRecords.value(classic);
             case ConsumerEntry consumer -> ConsumerRecords.value(consumer);
             case ShareEntry share -> ShareRecords.value(share);

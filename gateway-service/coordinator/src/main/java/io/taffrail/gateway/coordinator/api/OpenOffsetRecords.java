@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
-import io.taffrail.gateway.coordinator.group.offsets.OffsetOpened;
-import io.taffrail.gateway.coordinator.group.offsets.OpenOffset;
+import io.taffrail.gateway.coordinator.group.offsets.PendingOffset;
+import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
@@ -23,7 +23,7 @@ final class OpenOffsetRecords {
 
     private OpenOffsetRecords() {}
 
-    static ByteBuffer key(OffsetOpened entry) {
+    static ByteBuffer key(PendingOffsetChanged entry) {
         var fields = new FieldWriter();
         fields.text(entry.groupId());
         fields.number(entry.producerId());
@@ -33,8 +33,8 @@ final class OpenOffsetRecords {
         return ByteBuffer.allocate(Short.BYTES + bytes.length).putShort(TYPE).put(bytes).flip();
     }
 
-    static @Nullable ByteBuffer value(OffsetOpened entry) {
-        OpenOffset open = entry.value();
+    static @Nullable ByteBuffer value(PendingOffsetChanged entry) {
+        PendingOffset open = entry.value();
         if (open == null) {
             return null;
         }
@@ -50,13 +50,13 @@ final class OpenOffsetRecords {
     /**
      * @param key positioned after its type
      */
-    static @Nullable OffsetOpened read(ByteBuffer key, @Nullable ByteBuffer value) {
+    static @Nullable PendingOffsetChanged read(ByteBuffer key, @Nullable ByteBuffer value) {
         var fields = new FieldReader(key);
         String groupId = fields.text();
         long producerId = fields.number();
         var partition = new TopicPartition(fields.text(), fields.integer());
         if (value == null) {
-            return new OffsetOpened(groupId, producerId, partition, null);
+            return new PendingOffsetChanged(groupId, producerId, partition, null);
         }
         short version = value.getShort();
         if (version != VERSION && version != VERSION_WITH_START) {
@@ -65,7 +65,7 @@ final class OpenOffsetRecords {
         short epoch = value.getShort();
         long startMs = version == VERSION ? EndedOffsets.UNKNOWN_START : value.getLong();
         CommittedOffset offset = OffsetRecords.offset(value);
-        return new OffsetOpened(
-                groupId, producerId, partition, new OpenOffset(epoch, startMs, offset));
+        return new PendingOffsetChanged(
+                groupId, producerId, partition, new PendingOffset(epoch, startMs, offset));
     }
 }

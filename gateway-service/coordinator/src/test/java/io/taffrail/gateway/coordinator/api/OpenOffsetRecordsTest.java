@@ -3,8 +3,8 @@ package io.taffrail.gateway.coordinator.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
-import io.taffrail.gateway.coordinator.group.offsets.OffsetOpened;
-import io.taffrail.gateway.coordinator.group.offsets.OpenOffset;
+import io.taffrail.gateway.coordinator.group.offsets.PendingOffset;
+import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
 import io.taffrail.gateway.link.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -19,11 +19,11 @@ class OpenOffsetRecordsTest {
     void onlyAKnownStartTimeNeedsVersion1(long startMs, String prefix) {
         var offset = new CommittedOffset(42, 5, "note", 2_000, -1, new UUID(1, 2));
         var entry =
-                new OffsetOpened(
+                new PendingOffsetChanged(
                         "g",
                         7,
                         new TopicPartition("orders", 0),
-                        new OpenOffset((short) 3, startMs, offset));
+                        new PendingOffset((short) 3, startMs, offset));
         ByteBuffer stored =
                 ByteBuffer.allocate(128)
                         .put(HexFormat.of().parseHex(prefix))

@@ -7,8 +7,8 @@ import io.taffrail.gateway.canary.DrillReport;
 import io.taffrail.gateway.canary.LeaderDrill;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.link.AuthorizedClients;
 import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.plan.Plan;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -21,9 +21,9 @@ import org.springframework.web.bind.annotation.RestController;
 public final class DrillController {
 
     private final LeaderDrill drill;
-    private final ClusterForUsers cluster;
+    private final AuthorizedClients cluster;
 
-    public DrillController(LeaderDrill drill, ClusterForUsers cluster) {
+    public DrillController(LeaderDrill drill, AuthorizedClients cluster) {
         this.drill = drill;
         this.cluster = cluster;
     }

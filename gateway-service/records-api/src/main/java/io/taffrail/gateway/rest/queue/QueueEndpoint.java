@@ -59,7 +59,10 @@ public final class QueueEndpoint {
      */
     private static final long RETRY_FOR_MS = 4_000;
 
-    /** Keeps a record that no client can download from being the only one that is offered. */
+    /**
+     * Delays redelivery after a failed write, so that an undeliverable record does not block
+     * others.
+     */
     private static final long FAILED_WRITE_DELAY_MS = 1_000;
 
     private final QueueServices services;
@@ -133,7 +136,7 @@ public final class QueueEndpoint {
         String lock = call.query("lock");
         long lockMs;
         try {
-            lockMs = lock == null ? QueueCommand.BY_SETTING : Times.durationMs(lock);
+            lockMs = lock == null ? QueueCommand.GROUP_DEFAULT : Times.durationMs(lock);
         } catch (PlanException e) {
             throw new ProblemException(Problem.badRequest("Invalid lock: " + e.getMessage()));
         }
@@ -156,7 +159,8 @@ public final class QueueEndpoint {
                         request -> Settlement.receipts("ack", request.ack()));
         var head = new JsonBytes(64).ascii("{");
         if (!finished.isEmpty()) {
-            var ack = new Settlement(Settlement.Kind.ACK, finished, QueueCommand.BY_SETTING, null);
+            var ack =
+                    new Settlement(Settlement.Kind.ACK, finished, QueueCommand.GROUP_DEFAULT, null);
             ack.appendResults(head, orProblem(worker.settle(ack).join())).ascii(",");
         }
         head.ascii("\"records\":[");
@@ -205,7 +209,7 @@ public final class QueueEndpoint {
                                 ? waitMs
                                 : Math.max(waitMs, RETRY_FOR_MS);
                 leftMs = startMs + allowedMs - services.monotonicMs();
-                if (leftMs <= 0 || worker.isStopped() || !QueueWorker.isWorthRepeating(result)) {
+                if (leftMs <= 0 || worker.isStopped() || !QueueWorker.shouldRetry(result)) {
                     List<String> receipts = orProblem(result);
                     held.trim();
                     try {

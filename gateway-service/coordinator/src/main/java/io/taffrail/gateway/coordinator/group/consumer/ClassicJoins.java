@@ -13,7 +13,7 @@ import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberSubscribed;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
-import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
+import io.taffrail.gateway.coordinator.group.embedded.MalformedConsumerProtocolException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
@@ -61,7 +61,7 @@ final class ClassicJoins {
         EmbeddedSubscription subscription;
         try {
             subscription = EmbeddedSubscription.read(preferred(join).metadata().bytes());
-        } catch (MalformedEmbedded e) {
+        } catch (MalformedConsumerProtocolException e) {
             turn.reject(reply, unreadable(group, join, e));
             return;
         }
@@ -136,7 +136,8 @@ final class ClassicJoins {
                 : ClassicMemberRequests.validateInstance(group, join.memberId(), join.instanceId());
     }
 
-    private static Rejection unreadable(ConsumerGroup group, Join join, MalformedEmbedded why) {
+    private static Rejection unreadable(
+            ConsumerGroup group, Join join, MalformedConsumerProtocolException why) {
         return new Rejection(
                 ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 ("cannot parse the subscription of a member of group %s with protocol %s, %s: use one of"

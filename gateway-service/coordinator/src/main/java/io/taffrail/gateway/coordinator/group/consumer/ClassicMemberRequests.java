@@ -13,7 +13,7 @@ import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.classic.SyncResult;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
-import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
+import io.taffrail.gateway.coordinator.group.embedded.MalformedConsumerProtocolException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
@@ -78,7 +78,7 @@ final class ClassicMemberRequests {
         short version;
         try {
             version = EmbeddedSubscription.read(classic.preferred().metadata().bytes()).version();
-        } catch (MalformedEmbedded e) {
+        } catch (MalformedConsumerProtocolException e) {
             throw new IllegalStateException(
                     member.id() + " was admitted without a subscription", e);
         }

@@ -16,7 +16,7 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerMember;
 import io.taffrail.gateway.coordinator.group.consumer.MemberSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
-import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
+import io.taffrail.gateway.coordinator.group.embedded.MalformedConsumerProtocolException;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +110,7 @@ final class Downgrade {
     private static short versionOf(OpaqueBytes metadata) {
         try {
             return EmbeddedSubscription.read(metadata.bytes()).version();
-        } catch (MalformedEmbedded e) {
+        } catch (MalformedConsumerProtocolException e) {
             // Only its preferred protocol was validated when it joined.
             return 0;
         }

@@ -24,7 +24,7 @@ import io.taffrail.gateway.coordinator.group.consumer.MemberState;
 import io.taffrail.gateway.coordinator.group.consumer.MemberSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
-import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
+import io.taffrail.gateway.coordinator.group.embedded.MalformedConsumerProtocolException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class Upgrade {
                 }
             }
             return null;
-        } catch (MalformedEmbedded e) {
+        } catch (MalformedConsumerProtocolException e) {
             LOG.info("group {} cannot be upgraded: {}", group.id(), e.getMessage());
             return rejection(group, "the embedded consumer protocol is malformed");
         }
@@ -103,7 +103,7 @@ final class Upgrade {
                         .formatted(group.id(), why));
     }
 
-    private static List<Read> read(ClassicGroup group) throws MalformedEmbedded {
+    private static List<Read> read(ClassicGroup group) throws MalformedConsumerProtocolException {
         List<Read> all = new ArrayList<>();
         String protocolName = group.protocolName();
         if (protocolName == null) {
@@ -132,7 +132,7 @@ final class Upgrade {
         List<Read> members;
         try {
             members = read(classic);
-        } catch (MalformedEmbedded e) {
+        } catch (MalformedConsumerProtocolException e) {
             throw new IllegalStateException(groupId + " was read a moment ago", e);
         }
         classic.dissolve(turn);

@@ -29,13 +29,14 @@ public record EmbeddedAssignment(Map<String, List<Integer>> partitions, boolean 
     private static final int NULL = -1;
 
     /** An empty array is an empty assignment. */
-    public static EmbeddedAssignment read(byte[] bytes) throws MalformedEmbedded {
+    public static EmbeddedAssignment read(byte[] bytes) throws MalformedConsumerProtocolException {
         return bytes.length == 0
                 ? new EmbeddedAssignment(Map.of(), false)
-                : EmbeddedBytes.read(bytes, "an assignment", EmbeddedAssignment::read);
+                : ConsumerProtocolReader.read(bytes, "an assignment", EmbeddedAssignment::read);
     }
 
-    private static EmbeddedAssignment read(EmbeddedBytes bytes) throws MalformedEmbedded {
+    private static EmbeddedAssignment read(ConsumerProtocolReader bytes)
+            throws MalformedConsumerProtocolException {
         bytes.version();
         Map<String, List<Integer>> partitions = bytes.partitions();
         byte[] userData = bytes.nullableBytes();

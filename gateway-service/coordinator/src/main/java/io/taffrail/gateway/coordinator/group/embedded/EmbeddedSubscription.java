@@ -27,15 +27,17 @@ public record EmbeddedSubscription(
     private static final int WITH_GENERATION = 2;
     private static final int WITH_RACK = 3;
 
-    public static EmbeddedSubscription read(byte[] bytes) throws MalformedEmbedded {
-        return EmbeddedBytes.read(bytes, "a subscription", EmbeddedSubscription::read);
+    public static EmbeddedSubscription read(byte[] bytes)
+            throws MalformedConsumerProtocolException {
+        return ConsumerProtocolReader.read(bytes, "a subscription", EmbeddedSubscription::read);
     }
 
     public boolean ownsNothing() {
         return owned.values().stream().allMatch(List::isEmpty);
     }
 
-    private static EmbeddedSubscription read(EmbeddedBytes bytes) throws MalformedEmbedded {
+    private static EmbeddedSubscription read(ConsumerProtocolReader bytes)
+            throws MalformedConsumerProtocolException {
         short version = bytes.version();
         List<String> topics = bytes.strings();
         bytes.nullableBytes();

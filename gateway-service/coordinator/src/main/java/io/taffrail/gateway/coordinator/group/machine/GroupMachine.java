@@ -21,9 +21,9 @@ import io.taffrail.gateway.coordinator.group.convert.OnlineMigration;
 import io.taffrail.gateway.coordinator.group.offsets.GroupOffsets;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetExpiry;
-import io.taffrail.gateway.coordinator.group.offsets.OffsetOpened;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetTimer;
+import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry;
 import io.taffrail.gateway.coordinator.group.share.ShareGroup;
 import io.taffrail.gateway.coordinator.group.share.ShareLimits;
@@ -146,7 +146,7 @@ public final class GroupMachine implements CoordinatorStateMachine<GroupRequest<
             case ConsumerEntry consumerEntry -> consumer.replay(consumerEntry);
             case ShareEntry shareEntry -> share.replay(shareEntry);
             case OffsetCommitted committed -> offsets.replay(committed);
-            case OffsetOpened opened -> offsets.replay(opened);
+            case PendingOffsetChanged opened -> offsets.replay(opened);
             default -> throw new IllegalArgumentException("no protocol writes " + entry);
         }
     }

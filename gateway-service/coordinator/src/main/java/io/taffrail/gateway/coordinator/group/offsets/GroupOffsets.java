@@ -63,7 +63,7 @@ public final class GroupOffsets {
         groups.removeIfUnused(entry.groupId());
     }
 
-    public void replay(OffsetOpened entry) {
+    public void replay(PendingOffsetChanged entry) {
         transactional.replay(entry);
     }
 

@@ -10,7 +10,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTrans
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.coordinator.group.offsets.OpenOffsets.Key;
+import io.taffrail.gateway.coordinator.group.offsets.PendingOffsets.Key;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -35,7 +35,7 @@ final class TransactionalOffsets {
     private static final long ANNOUNCED_MS = 60_000;
 
     private final CommitChecks checks;
-    private final OpenOffsets open = new OpenOffsets();
+    private final PendingOffsets open = new PendingOffsets();
     private final Map<Announced, Announcement> announced = new LinkedHashMap<>();
 
     private record Announcement(long producerId, long sinceMs) {}
@@ -82,11 +82,12 @@ final class TransactionalOffsets {
             if (error == null) {
                 CommittedOffset value = checks.committed(request.commit(), offset, turn.nowMs());
                 turn.write(
-                        new OffsetOpened(
+                        new PendingOffsetChanged(
                                 request.groupId(),
                                 request.producerId(),
                                 offset.partition(),
-                                new OpenOffset(request.producerEpoch(), request.startMs(), value)));
+                                new PendingOffset(
+                                        request.producerEpoch(), request.startMs(), value)));
             }
         }
         turn.succeed(reply, new Results(results));
@@ -107,7 +108,7 @@ final class TransactionalOffsets {
     }
 
     /** A late marker of one transaction must not end the next. */
-    private static boolean isEnded(OpenOffset offset, EndTransaction end) {
+    private static boolean isEnded(PendingOffset offset, EndTransaction end) {
         return end.isEpochBumped()
                 ? offset.producerEpoch() < end.producerEpoch()
                 : offset.producerEpoch() <= end.producerEpoch()
@@ -115,14 +116,14 @@ final class TransactionalOffsets {
     }
 
     /** Below EndTxn version 5, all transactions of a producer have the same epoch. */
-    private static boolean isOfAnotherTransaction(OpenOffset offset, EndTransaction end) {
+    private static boolean isOfAnotherTransaction(PendingOffset offset, EndTransaction end) {
         return offset.producerEpoch() == end.producerEpoch()
                 && offset.startMs() >= 0
                 && end.startMs() >= 0
                 && offset.startMs() != end.startMs();
     }
 
-    private void commit(Key key, long producerId, OpenOffset offset, Turn<GroupEntry> turn) {
+    private void commit(Key key, long producerId, PendingOffset offset, Turn<GroupEntry> turn) {
         TopicImage topic = turn.image().topic(key.partition().topic());
         UUID readFrom = offset.offset().topicId();
         if (topic != null && (readFrom == null || readFrom.equals(topic.id()))) {
@@ -139,8 +140,8 @@ final class TransactionalOffsets {
         open.producersOf(key).forEach(producer -> turn.write(close(key, producer)));
     }
 
-    private static OffsetOpened close(Key key, long producerId) {
-        return new OffsetOpened(key.groupId(), producerId, key.partition(), null);
+    private static PendingOffsetChanged close(Key key, long producerId) {
+        return new PendingOffsetChanged(key.groupId(), producerId, key.partition(), null);
     }
 
     /** Deletes the group's offsets in open transactions. */
@@ -154,7 +155,7 @@ final class TransactionalOffsets {
         return open.isOpen(new Key(groupId, partition));
     }
 
-    void replay(OffsetOpened entry) {
+    void replay(PendingOffsetChanged entry) {
         open.put(entry);
     }
 }

@@ -50,7 +50,7 @@ class EmbeddedProtocolTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void aSubscriptionOfEachVersionIsRead(int version) throws MalformedEmbedded {
+    void aSubscriptionOfEachVersionIsRead(int version) throws MalformedConsumerProtocolException {
         var read = EmbeddedSubscription.read(subscription(version));
 
         assertThat(read.version()).isEqualTo((short) version);
@@ -70,7 +70,7 @@ class EmbeddedProtocolTest {
             byte[] cut = Arrays.copyOf(whole, length);
             assertThatThrownBy(() -> EmbeddedSubscription.read(cut))
                     .as("%d of %d bytes", length, whole.length)
-                    .isInstanceOf(MalformedEmbedded.class);
+                    .isInstanceOf(MalformedConsumerProtocolException.class);
         }
     }
 
@@ -79,9 +79,9 @@ class EmbeddedProtocolTest {
         byte[] huge = ByteBuffer.allocate(8).putShort((short) 1).putInt(Integer.MAX_VALUE).array();
 
         assertThatThrownBy(() -> EmbeddedSubscription.read(huge))
-                .isInstanceOf(MalformedEmbedded.class);
+                .isInstanceOf(MalformedConsumerProtocolException.class);
         assertThatThrownBy(() -> EmbeddedAssignment.read(huge))
-                .isInstanceOf(MalformedEmbedded.class);
+                .isInstanceOf(MalformedConsumerProtocolException.class);
     }
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void aLeadersAssignmentIsParsed() throws MalformedEmbedded {
+    void aLeadersAssignmentIsParsed() throws MalformedConsumerProtocolException {
         var assignment =
                 new Assignment(
                         List.of(
@@ -117,7 +117,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void assignorUserDataIsDetected() throws MalformedEmbedded {
+    void assignorUserDataIsDetected() throws MalformedConsumerProtocolException {
         var assignment = new Assignment(List.of(), ByteBuffer.wrap(new byte[] {1}));
 
         var read = EmbeddedAssignment.read(bytes(ConsumerProtocol.serializeAssignment(assignment)));
@@ -126,7 +126,7 @@ class EmbeddedProtocolTest {
     }
 
     @Test
-    void theKnownFieldsOfAFutureVersionAreRead() throws MalformedEmbedded {
+    void theKnownFieldsOfAFutureVersionAreRead() throws MalformedConsumerProtocolException {
         byte[] future = subscription(3);
         future[1] = 9;
 

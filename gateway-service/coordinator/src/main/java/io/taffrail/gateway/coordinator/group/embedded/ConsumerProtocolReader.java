@@ -13,31 +13,32 @@ import org.jspecify.annotations.Nullable;
  * Reads the fields of subscriptions and assignments. Clients wrote the bytes, so every length is
  * checked against the remaining bytes.
  */
-final class EmbeddedBytes {
+final class ConsumerProtocolReader {
 
     private final ByteBuffer bytes;
 
-    EmbeddedBytes(byte[] bytes) {
+    ConsumerProtocolReader(byte[] bytes) {
         this.bytes = ByteBuffer.wrap(bytes);
     }
 
     interface Reading<T> {
-        T read(EmbeddedBytes bytes) throws MalformedEmbedded;
+        T read(ConsumerProtocolReader bytes) throws MalformedConsumerProtocolException;
     }
 
-    static <T> T read(byte[] bytes, String what, Reading<T> reading) throws MalformedEmbedded {
+    static <T> T read(byte[] bytes, String what, Reading<T> reading)
+            throws MalformedConsumerProtocolException {
         try {
-            return reading.read(new EmbeddedBytes(bytes));
+            return reading.read(new ConsumerProtocolReader(bytes));
         } catch (BufferUnderflowException e) {
-            throw new MalformedEmbedded(
+            throw new MalformedConsumerProtocolException(
                     "%d bytes are too few for %s".formatted(bytes.length, what));
         }
     }
 
-    short version() throws MalformedEmbedded {
+    short version() throws MalformedConsumerProtocolException {
         short version = bytes.getShort();
         if (version < 0) {
-            throw new MalformedEmbedded("version " + version + " is negative");
+            throw new MalformedConsumerProtocolException("version " + version + " is negative");
         }
         return version;
     }
@@ -46,10 +47,10 @@ final class EmbeddedBytes {
         return bytes.getInt();
     }
 
-    String string() throws MalformedEmbedded {
+    String string() throws MalformedConsumerProtocolException {
         String string = nullableString();
         if (string == null) {
-            throw new MalformedEmbedded("a name is missing");
+            throw new MalformedConsumerProtocolException("a name is missing");
         }
         return string;
     }
@@ -73,7 +74,7 @@ final class EmbeddedBytes {
         return taken;
     }
 
-    List<String> strings() throws MalformedEmbedded {
+    List<String> strings() throws MalformedConsumerProtocolException {
         int count = bytes.getInt();
         List<String> strings = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -83,7 +84,7 @@ final class EmbeddedBytes {
     }
 
     /** Ordered by topic. */
-    Map<String, List<Integer>> partitions() throws MalformedEmbedded {
+    Map<String, List<Integer>> partitions() throws MalformedConsumerProtocolException {
         int count = bytes.getInt();
         Map<String, List<Integer>> topics = new TreeMap<>();
         for (int i = 0; i < count; i++) {

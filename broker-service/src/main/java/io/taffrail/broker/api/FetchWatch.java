@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * and is renewed only after it has fired. It can fire on any thread; one request at a time
  * registers it.
  */
-final class GrowthWatch {
+final class FetchWatch {
 
     private final Runnable onGrown;
     private final Runnable wake = this::wake;
@@ -18,7 +18,7 @@ final class GrowthWatch {
     /**
      * @param onGrown called on the partition's loop, so it must be fast
      */
-    GrowthWatch(Runnable onGrown) {
+    FetchWatch(Runnable onGrown) {
         this.onGrown = onGrown;
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * from.
  */
 @Tag("system")
-class RottenRecordTest {
+class CorruptRecordTest {
 
     private static final int BATCH_BYTES_BEFORE_BODY = 61;
     private static final Duration POLL = Duration.ofMillis(200);
@@ -43,7 +43,7 @@ class RottenRecordTest {
     private Standalone node;
 
     @BeforeEach
-    void rotTheThirdOfFour() throws Exception {
+    void corruptThirdBatch() throws Exception {
         try (var before = Standalone.start(Node.options(data))) {
             for (String value : List.of("no-0", "no-1", "no-2", "no-3")) {
                 post(before, value);

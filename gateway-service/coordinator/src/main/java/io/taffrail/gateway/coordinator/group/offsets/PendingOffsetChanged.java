@@ -9,6 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null when the transaction has ended
  */
-public record OffsetOpened(
-        String groupId, long producerId, TopicPartition partition, @Nullable OpenOffset value)
+public record PendingOffsetChanged(
+        String groupId, long producerId, TopicPartition partition, @Nullable PendingOffset value)
         implements GroupEntry {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockMs negative for the group's setting
  * @param worker null unless the fetch belongs to the session of a gateway's worker
  */
-public record Demand(
+public record AcquireOptions(
         String holder,
         int recordsMax,
         boolean isStrict,
@@ -17,7 +17,8 @@ public record Demand(
         long lockMs,
         @Nullable WorkerLocks worker) {
 
-    public Demand(String holder, int recordsMax, boolean isStrict, int bytesMax, long lockMs) {
+    public AcquireOptions(
+            String holder, int recordsMax, boolean isStrict, int bytesMax, long lockMs) {
         this(holder, recordsMax, isStrict, bytesMax, lockMs, null);
     }
 }

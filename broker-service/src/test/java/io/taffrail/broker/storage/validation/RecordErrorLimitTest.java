@@ -8,11 +8,11 @@ import io.taffrail.kernel.fault.Rejection;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
-class FaultBudgetTest {
+class RecordErrorLimitTest {
 
     @Test
     void beyondTheBudgetABatchKeepsOnlyItsErrorCode() {
-        var budget = new FaultBudget();
+        var budget = new RecordErrorLimit();
         var rejected =
                 new Rejected(
                         new Rejection(ErrorCode.INVALID_TIMESTAMP, "too old"),

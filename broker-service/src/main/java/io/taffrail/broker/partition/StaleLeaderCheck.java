@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * broker was paused or is isolated. This changes neither the log nor the epoch, and followers are
  * still served. Confined to the partition's loop.
  */
-final class LeaderDoubt {
+final class StaleLeaderCheck {
 
     private final PartitionId id;
     private final PartitionPorts ports;
     private final Loop loop;
     private boolean isIsolated;
 
-    LeaderDoubt(PartitionId id, PartitionPorts ports, Loop loop) {
+    StaleLeaderCheck(PartitionId id, PartitionPorts ports, Loop loop) {
         this.id = id;
         this.ports = ports;
         this.loop = loop;

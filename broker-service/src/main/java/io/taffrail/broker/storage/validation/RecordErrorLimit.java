@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the total heap used by the error descriptions of many rejected batches, which can be far
  * larger than the batches. Thread-safe.
  */
-public final class FaultBudget {
+public final class RecordErrorLimit {
 
     private static final long BYTES_MAX = 8 << 20;
 

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A watch on a partition whose log the test appends to. */
-class GrowthWatchTest {
+class FetchWatchTest {
 
     @TempDir Path root;
 
     private final AtomicInteger told = new AtomicInteger();
-    private final GrowthWatch watch = new GrowthWatch(told::incrementAndGet);
+    private final FetchWatch watch = new FetchWatch(told::incrementAndGet);
     private LoneBroker broker;
 
     @BeforeEach
@@ -65,7 +65,7 @@ class GrowthWatchTest {
 
     @Test
     void unregisteringRemovesOnlyThatWatch() {
-        var bystander = new GrowthWatch(told::incrementAndGet);
+        var bystander = new FetchWatch(told::incrementAndGet);
         bystander.register(place());
         watch.register(place());
         watch.unregister();
@@ -77,9 +77,9 @@ class GrowthWatchTest {
     @Test
     void aWatchCanBeRegisteredAgainBeforeItsCallbackRuns() throws IOException {
         var elsewhere = new LoneBroker(root.resolve("elsewhere"));
-        var moving = new AtomicReference<GrowthWatch>();
+        var moving = new AtomicReference<FetchWatch>();
         moving.set(
-                new GrowthWatch(() -> {
+                new FetchWatch(() -> {
                     if (told.incrementAndGet() == 1) {
                         moving.get().register(elsewhere.partition().pendingReplicaFetches());
                     }

@@ -11,18 +11,18 @@ import java.util.Map;
  * The offsets of open transactions in one coordinator partition, in arrival order. Of several
  * commits for a partition, the last one wins, whichever of their transactions ends first.
  */
-final class OpenOffsets {
+final class PendingOffsets {
 
-    private final Map<Long, Map<Key, OpenOffset>> byProducer = new HashMap<>();
+    private final Map<Long, Map<Key, PendingOffset>> byProducer = new HashMap<>();
     private final Map<Key, List<Long>> producers = new HashMap<>();
 
     /** The group and partition of an offset. */
     record Key(String groupId, TopicPartition partition) {}
 
-    void put(OffsetOpened entry) {
+    void put(PendingOffsetChanged entry) {
         var key = new Key(entry.groupId(), entry.partition());
         remove(entry.producerId(), key);
-        OpenOffset value = entry.value();
+        PendingOffset value = entry.value();
         if (value != null) {
             byProducer
                     .computeIfAbsent(entry.producerId(), _ -> new LinkedHashMap<>())
@@ -32,7 +32,7 @@ final class OpenOffsets {
     }
 
     private void remove(long producerId, Key key) {
-        Map<Key, OpenOffset> its = byProducer.get(producerId);
+        Map<Key, PendingOffset> its = byProducer.get(producerId);
         if (its == null || its.remove(key) == null) {
             return;
         }
@@ -58,7 +58,7 @@ final class OpenOffsets {
     }
 
     /** The producer's open offsets, in arrival order. */
-    Map<Key, OpenOffset> of(long producerId) {
+    Map<Key, PendingOffset> of(long producerId) {
         return new LinkedHashMap<>(byProducer.getOrDefault(producerId, Map.of()));
     }
 

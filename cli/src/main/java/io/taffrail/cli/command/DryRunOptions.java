@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /**
  * The options of every destructive command: show its plan, or apply exactly a plan that was shown.
  */
-public final class Planned {
+public final class DryRunOptions {
 
     @Option(
             names = "--dry-run",

@@ -12,7 +12,7 @@ import java.util.List;
  * The invalid records of one batch. All are listed, so that a client can resend the others. Only
  * the first are described, because a small compressed batch can hold millions.
  */
-final class RecordFaults {
+final class RecordErrors {
 
     private static final int DESCRIBED_MAX = 100;
     private static final int SUMMARIZED_MAX = 3;

@@ -12,22 +12,23 @@ import org.jspecify.annotations.Nullable;
  * @param isSilent a lock has expired, and the worker has sent no command since that delivery
  * @param isPassedOver its latest fetch left a last attempt for another worker
  */
-public record Holding(int records, boolean isExclusive, boolean isSilent, boolean isPassedOver) {
+public record HeldLocks(int records, boolean isExclusive, boolean isSilent, boolean isPassedOver) {
 
-    public static final Holding NOTHING = new Holding(0, false, false, false);
+    public static final HeldLocks NOTHING = new HeldLocks(0, false, false, false);
 
     private static final int SIZE_BYTES = 5;
 
     /**
-     * How many more records the worker can receive. A record that crashes it must not exhaust
-     * another one, and a worker that hangs must not spend the attempts of record after record.
+     * How many more records the worker can receive. None during a last attempt or while it is
+     * unresponsive, so that a poison record or a hung worker does not use up the delivery attempts
+     * of other records.
      */
     public int room(int limit) {
         return isExclusive || isSilent || records >= limit ? 0 : limit - records;
     }
 
-    public Holding plus(Holding other) {
-        return new Holding(
+    public HeldLocks plus(HeldLocks other) {
+        return new HeldLocks(
                 records + other.records,
                 isExclusive || other.isExclusive,
                 isSilent || other.isSilent,
@@ -41,12 +42,12 @@ public record Holding(int records, boolean isExclusive, boolean isSilent, boolea
     }
 
     /** Null if the fetch had no session. */
-    public static @Nullable Holding of(ShareFetchResponseData response) {
+    public static @Nullable HeldLocks of(ShareFetchResponseData response) {
         for (RawTaggedField field : response.unknownTaggedFields()) {
             if (field.tag() == WorkerSession.TAG && field.size() == SIZE_BYTES) {
                 ByteBuffer in = ByteBuffer.wrap(field.data());
                 int flags = in.get();
-                return new Holding(
+                return new HeldLocks(
                         in.getInt(), (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
             }
         }

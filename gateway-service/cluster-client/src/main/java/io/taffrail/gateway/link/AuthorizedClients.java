@@ -11,7 +11,7 @@ import io.taffrail.kernel.access.Access;
  * <p>The caller must authorize access to metadata, and to records that the gateway reads and
  * writes, with the same {@link Access}.
  */
-public interface ClusterForUsers {
+public interface AuthorizedClients {
 
     ClusterAdmin admin(Access user);
 

@@ -8,4 +8,4 @@ import io.taffrail.gateway.coordinator.group.CommittedOffset;
  * @param producerEpoch the epoch in which the producer committed it
  * @param startMs identifies the transaction within that epoch; negative if unknown
  */
-public record OpenOffset(short producerEpoch, long startMs, CommittedOffset offset) {}
+public record PendingOffset(short producerEpoch, long startMs, CommittedOffset offset) {}
