@@ -9,6 +9,7 @@ import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.TaffrailCommand;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -216,11 +217,13 @@ class RecordCommandsTest {
     @Test
     void anImportWarnsOnceOfRecordsThatRetentionWillDelete() {
         String old = "{\"value\":\"v\",\"timestamp\":1500000000000}\n".repeat(2);
-        assertThat(run(old, "produce", topic, "--records", "--dry-run").output())
+        assertThat(warnings(old, "produce", topic, "--records", "--dry-run"))
                 .as("a topic that would be created")
                 .containsOnlyOnce("beyond the retention of topic " + topic);
         create(topic, "-c", "retention.ms=-1");
-        assertThat(run(old, "produce", topic, "--records").output()).doesNotContain("retention");
+        assertThat(warnings(old, "produce", topic, "--records"))
+                .contains("appended 2")
+                .doesNotContain("retention");
     }
 
     @Test
@@ -476,6 +479,18 @@ class RecordCommandsTest {
         // In this process, Kafka's clients log to standard output.
         return new Program(
                 run.exitCode(), run.output().replaceAll("(?md)^[\\d:.]{12} [A-Z]+ .*\n", ""));
+    }
+
+    private String warnings(String input, String... words) {
+        var printed = new ByteArrayOutputStream();
+        PrintStream before = System.err;
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(run(input, words).exitCode()).isZero();
+        } finally {
+            System.setErr(before);
+        }
+        return printed.toString(StandardCharsets.UTF_8);
     }
 
     /** A POST, or without a body a GET of NDJSON. */
