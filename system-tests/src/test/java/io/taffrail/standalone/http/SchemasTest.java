@@ -22,12 +22,16 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the schemas guide, and a third-party serializer. */
 @Tag("system")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SchemasTest {
 
     /** Schemas of the serializer's script, in the order of its topics. */
@@ -59,6 +63,7 @@ class SchemasTest {
     }
 
     @Test
+    @Order(1) // The guide shows the schema ids of an empty registry.
     void everyCommandPrintsTheDocumentedOutput() throws Exception {
         List<ConsoleStep> steps = Manual.SCHEMAS.steps();
         var softly = new SoftAssertions();
