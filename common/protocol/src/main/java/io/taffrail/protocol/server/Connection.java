@@ -451,8 +451,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements RequestSo
         return access;
     }
 
-    @Override
-    public ConnectionAuthenticator authenticator() {
+    ConnectionAuthenticator authenticator() {
         return authenticator;
     }
 

@@ -201,9 +201,8 @@ public final class Exchange {
         return new Requester(access().caller(), clientId());
     }
 
-    /** The connection's authentication state. */
-    ConnectionAuthenticator authenticator() {
-        return connection.authenticator();
+    RequestSource source() {
+        return connection;
     }
 
     public InetSocketAddress peer() {

@@ -164,11 +164,6 @@ public final class MemoryConnection implements RequestSource {
     }
 
     @Override
-    public ConnectionAuthenticator authenticator() {
-        throw new UnsupportedOperationException("a connection in memory has no authentication");
-    }
-
-    @Override
     public void onDenied(Api api) {
         // Denials are only logged and counted for sockets.
     }

@@ -16,8 +16,6 @@ interface RequestSource {
     /** Whether the peer is another node. */
     boolean isInternal();
 
-    ConnectionAuthenticator authenticator();
-
     void onDenied(Api api);
 
     InetSocketAddress peer();

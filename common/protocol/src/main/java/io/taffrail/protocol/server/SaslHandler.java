@@ -35,6 +35,10 @@ final class SaslHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        responder.accept(exchange.authenticator(), exchange);
+        if (exchange.source() instanceof Connection socket) {
+            responder.accept(socket.authenticator(), exchange);
+        } else {
+            exchange.source().reject("only a socket can authenticate");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.taffrail.protocol.wire;
 
+import io.taffrail.kernel.fault.Invariant;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import java.nio.ByteBuffer;
@@ -53,10 +54,10 @@ interface FieldMessage extends ApiMessage {
         out.writeByteArray(cache.getSerializedValue(this));
     }
 
+    /** Kafka's interface requires this method. Messages are only read through their {@link Api}. */
     @Override
     default void read(Readable in, short version) {
-        throw new UnsupportedOperationException(
-                "a record cannot be changed: read it through its Api");
+        Invariant.check(false, "%s is immutable, but was read in place", getClass());
     }
 
     @Override
