@@ -30,6 +30,7 @@ public final class RequestMemory {
     private final MemoryBudget sending;
     private final MemoryBudget reading;
     private final MemoryBudget atomic;
+    private final MemoryBudget messageStarts;
     private final ChunkPool chunks;
 
     /**
@@ -47,6 +48,7 @@ public final class RequestMemory {
         this.held = new MemoryBudget(heldBytes, HELD_SMALL_BYTES, WAITING_MAX, WAIT_MS);
         this.sending = new MemoryBudget(sendingBytes, HEAP_SMALL_BYTES, WAITING_MAX, WAIT_MS);
         this.reading = new MemoryBudget(readingBytes, HEAP_SMALL_BYTES, WAITING_MAX, WAIT_MS);
+        this.messageStarts = new MemoryBudget(arrivingBytes, 0, 0, 0);
         this.chunks = new ChunkPool(heldBytes + arrivingBytes);
     }
 
@@ -55,7 +57,14 @@ public final class RequestMemory {
         return new HeldBytes(held, chunks, HeldBytes.FIRST_BYTES);
     }
 
-    /** A buffer in which every byte is counted, because sockets far outnumber requests. */
+    /**
+     * For the heap parts of incomplete WebSocket messages, because sockets far outnumber requests.
+     */
+    public MemoryBudget messageStarts() {
+        return messageStarts;
+    }
+
+    /** A buffer without a heap part, for a message that has no room in {@link #messageStarts}. */
     public HeldBytes holdMessage() {
         return new HeldBytes(held, chunks, 0);
     }

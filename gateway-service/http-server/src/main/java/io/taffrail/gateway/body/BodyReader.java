@@ -294,10 +294,14 @@ public final class BodyReader {
      */
     public final class Message implements AutoCloseable {
 
-        private final HeldBytes held = memory.holdMessage();
+        private final @Nullable ReservedMemory heapPart;
+        private final HeldBytes held;
         private final ArrivingBody body;
 
         private Message(long expectedBytes) {
+            this.heapPart =
+                    memory.messageStarts().tryTake(Math.min(expectedBytes, HeldBytes.FIRST_BYTES));
+            this.held = heapPart == null ? memory.holdMessage() : memory.hold();
             this.body = start(held, expectedBytes, clock.nanoTime());
         }
 
@@ -318,6 +322,9 @@ public final class BodyReader {
             arriving.remove(body);
             body.end();
             held.close();
+            if (heapPart != null) {
+                heapPart.close();
+            }
         }
     }
 

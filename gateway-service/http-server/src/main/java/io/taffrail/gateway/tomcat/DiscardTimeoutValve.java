@@ -2,17 +2,27 @@ package io.taffrail.gateway.tomcat;
 
 import jakarta.servlet.ServletException;
 import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
+import org.apache.coyote.ActionCode;
 
 /**
- * After an error, Tomcat discards the rest of the body. An idle client must not prolong that for as
- * long as an upload may pause.
+ * After an error, Tomcat discards the rest of the body. Idle or slow clients must not occupy the
+ * requests in progress with that.
  */
 public final class DiscardTimeoutValve extends ValveBase {
 
     private static final long TIMEOUT_MS = 5_000;
+
+    /** Half of what {@link RequestShareValve} leaves for health checks. */
+    private static final Semaphore DISCARDS = new Semaphore(GatewayEndpoint.REQUESTS_MAX / 16);
+
+    private static final Set<Thread> DISCARDING = ConcurrentHashMap.newKeySet();
 
     public DiscardTimeoutValve() {
         super(true);
@@ -20,9 +30,37 @@ public final class DiscardTimeoutValve extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
+        // Tomcat has rejected it already, and its headers cannot be used.
+        boolean isMalformed = response.isError();
         getNext().invoke(request, response);
         if (response.getStatus() >= 400) {
             RequestConnection.setReadTimeout(TIMEOUT_MS);
+            boolean hasRest =
+                    !isMalformed
+                            && request.getProtocol().startsWith("HTTP/1.")
+                            && RequestShareValve.isUploading(request, false)
+                            && !request.isFinished();
+            if (hasRest && !startDiscard()) {
+                request.getCoyoteRequest().action(ActionCode.DISABLE_SWALLOW_INPUT, null);
+            }
+        }
+    }
+
+    private static boolean startDiscard() {
+        endDiscard();
+        try {
+            return DISCARDS.tryAcquire(1, TimeUnit.SECONDS)
+                    && DISCARDING.add(Thread.currentThread());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Called when Tomcat has finished with the connection on this thread. */
+    static void endDiscard() {
+        if (DISCARDING.remove(Thread.currentThread())) {
+            DISCARDS.release();
         }
     }
 }

@@ -33,7 +33,9 @@ final class GatewayEndpoint extends NioEndpoint {
 
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
 
-    /** Connections with incomplete headers, oldest first. They hold buffers without a permit. */
+    /**
+     * Connections with incomplete headers, longest idle first. They hold buffers without a permit.
+     */
     private final SequencedSet<SocketWrapperBase<NioChannel>> incomplete = new LinkedHashSet<>();
 
     private volatile boolean acceptsPlaintext;
@@ -82,6 +84,7 @@ final class GatewayEndpoint extends NioEndpoint {
                         addIncomplete(running);
                     }
                 } finally {
+                    DiscardTimeoutValve.endDiscard();
                     if (needsPermit) {
                         requests.release();
                     }
@@ -96,7 +99,7 @@ final class GatewayEndpoint extends NioEndpoint {
                 && !processor.isAsync();
     }
 
-    /** Closes the oldest such connection if there are too many. */
+    /** Closes the longest idle of these connections if there are too many. */
     private void addIncomplete(SocketWrapperBase<NioChannel> connection) {
         SocketWrapperBase<NioChannel> oldest;
         synchronized (incomplete) {

@@ -60,7 +60,13 @@ public final class RequestShareValve extends ValveBase {
         int next = first;
         try {
             for (; next < shares.size(); next++) {
-                if (!shares.get(next).permits().tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS)) {
+                if (shares.get(next).permits().tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS)) {
+                    continue;
+                }
+                if (first == UPLOADS && next == UPLOADS && !isUploading(request, true)) {
+                    // Its body was only sent separately from its headers.
+                    first = OTHERS;
+                } else {
                     reject(request, response, shares.get(next));
                     return;
                 }
@@ -78,24 +84,30 @@ public final class RequestShareValve extends ValveBase {
 
     private int firstShare(Request request) {
         String path = request.getRequestURI();
+        boolean isUploading = isUploading(request, false);
+        if (!isUploading && (path.startsWith("/actuator/") || MONITORING.contains(path))) {
+            return shares.size();
+        }
         String query = request.getQueryString();
         if ((query != null && (query.contains("wait=") || query.contains("timeout=")))
                 || String.valueOf(request.getHeader("Prefer")).contains("wait")
                 || (path.startsWith("/consumers/") && "GET".equals(request.getMethod()))) {
             return POLLS;
         }
-        if (isUploading(request)) {
-            return UPLOADS;
-        }
-        return path.startsWith("/actuator/") || MONITORING.contains(path) ? shares.size() : OTHERS;
+        return isUploading ? UPLOADS : OTHERS;
     }
 
-    private static boolean isUploading(Request request) {
+    /**
+     * Whether Tomcat's buffer has less than the whole body.
+     *
+     * @param mayRead whether to read what has arrived on the socket first
+     */
+    static boolean isUploading(Request request, boolean mayRead) {
         long length = request.getContentLengthLong();
         if (length <= 0) {
             return request.getHeader("Transfer-Encoding") != null;
         }
-        request.getCoyoteRequest().action(ActionCode.AVAILABLE, false);
+        request.getCoyoteRequest().action(ActionCode.AVAILABLE, mayRead);
         return request.getCoyoteRequest().getAvailable() < length;
     }
 
