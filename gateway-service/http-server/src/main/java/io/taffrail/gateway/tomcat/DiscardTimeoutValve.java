@@ -12,7 +12,7 @@ import org.apache.catalina.valves.ValveBase;
 import org.apache.coyote.ActionCode;
 
 /**
- * After an error, Tomcat discards the rest of the body. Idle or slow clients must not occupy the
+ * Tomcat discards what a handler has not read of a body. Idle or slow clients must not occupy the
  * requests in progress with that.
  */
 public final class DiscardTimeoutValve extends ValveBase {
@@ -30,24 +30,25 @@ public final class DiscardTimeoutValve extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
+        // The previous request of this connection may have run on the same thread.
+        endDiscard();
         // Tomcat has rejected it already, and its headers cannot be used.
         boolean isMalformed = response.isError();
         getNext().invoke(request, response);
-        if (response.getStatus() >= 400) {
+        boolean hasRest =
+                !isMalformed
+                        && request.getProtocol().startsWith("HTTP/1.")
+                        && RequestShareValve.isUploading(request, false)
+                        && !request.isFinished();
+        if (hasRest || response.getStatus() >= 400) {
             RequestConnection.setReadTimeout(TIMEOUT_MS);
-            boolean hasRest =
-                    !isMalformed
-                            && request.getProtocol().startsWith("HTTP/1.")
-                            && RequestShareValve.isUploading(request, false)
-                            && !request.isFinished();
-            if (hasRest && !startDiscard()) {
-                request.getCoyoteRequest().action(ActionCode.DISABLE_SWALLOW_INPUT, null);
-            }
+        }
+        if (hasRest && !startDiscard()) {
+            request.getCoyoteRequest().action(ActionCode.DISABLE_SWALLOW_INPUT, null);
         }
     }
 
     private static boolean startDiscard() {
-        endDiscard();
         try {
             return DISCARDS.tryAcquire(1, TimeUnit.SECONDS)
                     && DISCARDING.add(Thread.currentThread());
