@@ -179,7 +179,7 @@ public final class FirstUsers implements MetadataLog.Listener {
                     password -> log.propose(password, PRINCIPAL).thenAccept(FirstUsers::onReply));
         } else if (log.quorum().voters().size() == 1
                 && image.nodes().size() <= NODES_OF_ONE_PROCESS) {
-            // Older data: nobody could authenticate to raise the level, and no other node runs a
+            // Older data: no user can authenticate to raise the level, and no other node runs a
             // different build.
             log.propose(new UpdateFeature(RulesLevels.FEATURE, LEVEL, false), PRINCIPAL)
                     .thenAccept(FirstUsers::onReply);

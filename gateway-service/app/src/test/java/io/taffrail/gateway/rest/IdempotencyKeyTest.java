@@ -78,7 +78,7 @@ class IdempotencyKeyTest {
         }
     }
 
-    static Stream<Api> doors() {
+    static Stream<Api> apis() {
         return Stream.of(
                 new Api("/topics/{t}/records", "any body", 1),
                 new Api(
@@ -120,7 +120,7 @@ class IdempotencyKeyTest {
     }
 
     @ParameterizedTest
-    @MethodSource("doors")
+    @MethodSource("apis")
     void aRetryGetsTheSameResponseAsTheFirstRequest(Api api) throws Exception {
         String topic = "door-" + Math.abs(api.toString().hashCode());
         HttpResponse<String> first = api.post(topic, "k-1");
@@ -138,7 +138,7 @@ class IdempotencyKeyTest {
     }
 
     @ParameterizedTest
-    @MethodSource("doors")
+    @MethodSource("apis")
     void aWriteOfRecordsRejectsConditions(Api api) throws Exception {
         for (String header : List.of("If-Match", "If-None-Match")) {
             HttpResponse<String> response = api.post("unconditional", "k", header, "*");
