@@ -99,7 +99,6 @@ class CompactionTest {
     void connectAndStreamsRestoreTheirState() throws Exception {
         var apps = new StatefulApps(node.bootstrapServers(), directory);
         apps.round(Duration.ofSeconds(2));
-        apps.assertCompacted();
         node.close();
         node = Standalone.start(options);
         apps.round(Duration.ZERO);

@@ -31,7 +31,6 @@ class LongCompactionTest {
                 node.kill();
                 node.start("log.cleaner.backoff.ms=100");
             }
-            apps.assertCompacted();
             apps.assertCounted();
         }
     }

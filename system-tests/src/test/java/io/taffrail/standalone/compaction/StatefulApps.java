@@ -80,6 +80,14 @@ final class StatefulApps {
             assertKnown(values);
             long numbers = end(NUMBERS);
             write(round, duration);
+            // A segment rolls only on a write, so both keep running until they are compacted.
+            await().atMost(TIMEOUT)
+                    .pollInSameThread()
+                    .until(() -> {
+                        write(round, Duration.ZERO);
+                        return isCompacted("latest-values-latest-changelog")
+                                && isCompacted("connect-offset");
+                    });
             assertKnown(values);
             await().atMost(TIMEOUT).until(() -> end(NUMBERS) > numbers);
         }
@@ -123,16 +131,9 @@ final class StatefulApps {
         }
     }
 
-    /** The state topics must have been compacted, or the test proves nothing. */
-    void assertCompacted() {
-        for (String topic : List.of("latest-values-latest-changelog", "connect-offset")) {
-            await().atMost(TIMEOUT)
-                    .until(() ->
-                            WholeLog.read(bootstrapServers, new TopicPartition(topic, 0))
-                                            .isCompacted()
-                                    || WholeLog.read(bootstrapServers, new TopicPartition(topic, 1))
-                                            .isCompacted());
-        }
+    private boolean isCompacted(String topic) {
+        return WholeLog.read(bootstrapServers, new TopicPartition(topic, 0)).isCompacted()
+                || WholeLog.read(bootstrapServers, new TopicPartition(topic, 1)).isCompacted();
     }
 
     /** No number is missing, and the count started only once. */
