@@ -96,6 +96,14 @@ paths:
         in: query
         description: Treats cells that are missing at the end of a CSV row as empty.
         schema: {type: boolean}
+      - name: infer_types
+        in: query
+        description: Infers numbers, booleans and dates from the CSV columns, if the topic has no schema.
+        schema: {type: boolean}
+      - name: dry_run
+        in: query
+        description: With mode=csv, validates the rows and returns a CsvPreview instead of writing them.
+        schema: {type: boolean}
       - name: Kafka-Key
         in: header
         description: The key of every record.
@@ -124,9 +132,13 @@ paths:
           application/cloudevents-batch+json: {schema: {type: array, items: {$ref: '#/components/schemas/CloudEvent'}}}
       responses:
         '200':
-          description: A result for each record. An NDJSON body of unknown length gets a line for each record.
+          description: A result for each record. An NDJSON body of unknown length gets a line for each record. A dry run gets a preview.
           content:
-            application/json: {schema: {$ref: '#/components/schemas/BatchResults'}}
+            application/json:
+              schema:
+                anyOf:
+                - {$ref: '#/components/schemas/BatchResults'}
+                - {$ref: '#/components/schemas/CsvPreview'}
             application/x-ndjson:
               schema:
                 anyOf:
@@ -638,6 +650,40 @@ components:
         results: {type: array, items: {$ref: '#/components/schemas/RecordResult'}}
         ok: {type: integer, format: int32}
         failed: {type: integer, format: int32}
+        warnings: {type: array, items: {type: string}}
+    CsvPreview:
+      type: object
+      required: [dry_run, rows, has_schema, columns, records, warnings]
+      properties:
+        dry_run: {type: boolean}
+        rows: {type: integer, format: int64}
+        has_schema: {type: boolean}
+        columns:
+          type: array
+          items:
+            type: object
+            required: [name, type, nullable, note]
+            properties:
+              name: {type: string}
+              type: {type: string, enum: [string, boolean, integer, decimal, date, timestamp, local_timestamp]}
+              nullable: {type: boolean}
+              note: {type: [string, 'null']}
+        suggested_schema:
+          type: object
+          required: [schema_type, schema, notes]
+          properties:
+            schema_type: {type: string, enum: [AVRO, JSON]}
+            schema: {type: string}
+            notes: {type: array, items: {type: string}}
+        records:
+          type: array
+          items:
+            type: object
+            required: [line, key, value]
+            properties:
+              line: {type: integer, format: int64}
+              key: {type: [string, 'null']}
+              value: {$ref: '#/components/schemas/JsonValue'}
         warnings: {type: array, items: {type: string}}
     StreamSummary:
       type: object

@@ -5,6 +5,7 @@ import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.schema.ClusterSchemas;
+import io.taffrail.cli.schema.CsvInput;
 import io.taffrail.cli.schema.TopicRecords;
 import io.taffrail.schema.csv.CsvRecords;
 import io.taffrail.text.TextException;

@@ -13,20 +13,19 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/**
- * {@code taffrail schema list|check|register|infer}. The other subcommands have their own classes.
- */
+/** {@code taffrail schema list|check|register}. The other subcommands have their own classes. */
 @Command(
         name = "schema",
-        description = "List, show, check, register and delete schemas, or infer one from records.",
+        description =
+                "List, show, check, register and delete schemas, or infer one from records or CSV.",
         subcommands = {
             SchemaDescribeCommand.class,
             GetCommand.class,
             ConfigCommand.class,
-            DeleteCommand.class
+            DeleteCommand.class,
+            InferCommand.class
         })
 public final class SchemaCommand {
 
@@ -159,46 +158,6 @@ public final class SchemaCommand {
                                     registered.path("version").asString(""),
                                     registered.path("id").asString("")));
         }
-        return 0;
-    }
-
-    @Command(
-            name = "infer",
-            description =
-                    "Infer a schema from the latest records of a topic, without registering it.",
-            mixinStandardHelpOptions = true)
-    int infer(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
-            @Parameters(paramLabel = "TOPIC", description = "The topic name.") String topic,
-            @Option(
-                            names = "--type",
-                            paramLabel = "avro|json",
-                            description =
-                                    "The schema type (default: Avro, if the records allow it).")
-                    @Nullable String type)
-            throws InterruptedException {
-        GatewayClient gateway = on.gateway();
-        String query = type == null ? "" : "?type=" + SchemaTypeDetector.named(type);
-        JsonNode found =
-                gateway.get(
-                        "/ui/v1/topics/"
-                                + GatewayClient.encoded(topic)
-                                + "/schema-suggestion"
-                                + query);
-        if (as.isJson()) {
-            Output.json(found);
-            return 0;
-        }
-        System.out.println(SchemaText.readable(found.path("schema").asString("")));
-        // On standard error, so that only the schema goes to a file or a pipe.
-        System.err.println(
-                "%s, inferred from %s records of %s"
-                        .formatted(
-                                RegistryClient.type(found),
-                                found.path("records").asString("0"),
-                                topic));
-        found.path("notes").forEach(note -> System.err.println("- " + note.asString("")));
         return 0;
     }
 }

@@ -93,6 +93,40 @@ class ProduceEndpointTest {
     }
 
     @Test
+    void aCsvDryRunPreviewsTheInferredTypesAndWritesNothing() throws Exception {
+        gateway.cluster().addTopic("inferred", 1);
+        String path = "/topics/inferred/records?mode=csv&infer_types=true&key_column=zip";
+        String csv = "zip;eur\n" + "10115;7\n".repeat(9_000) + "01067;1.250,50\n";
+
+        assertThat(http.post(path + "&dry_run=true", csv).body())
+                .contains(
+                        "\"rows\":9001",
+                        "{\"name\":\"eur\",\"type\":\"decimal\",\"nullable\":false,\"note\":null}",
+                        "\"schema_type\":\"AVRO\"",
+                        "{\"line\":21,\"key\":\"10115\",\"value\":{\"zip\":\"10115\",\"eur\":7}}]",
+                        "On line 9002, '01067' may be a code");
+        assertThat(http.post(path + "&dry_run=true", csv + ";1\n").body())
+                .contains("Line 9003 has no key");
+        assertThat(
+                        http.post("/topics/inferred/records?mode=value&mode=csv&dry_run", csv)
+                                .statusCode())
+                .isEqualTo(400);
+        assertThat(http.records("inferred")).contains("\"records\":[]");
+
+        assertThat(http.post(path, csv).body()).contains("\"ok\":9001");
+        assertThat(http.records("inferred")).contains("{\"zip\":\"10115\",\"eur\":7}");
+    }
+
+    @Test
+    void aCsvDryRunDoesNotCreateTheTopic() throws Exception {
+        assertThat(
+                        http.post("/topics/previewed/records?mode=csv&dry_run=true", "a\nx\n")
+                                .statusCode())
+                .isEqualTo(200);
+        assertThat(http.get("/topics/previewed").statusCode()).isEqualTo(404);
+    }
+
+    @Test
     void csvIsWrittenOnlyIfEveryRowMatchesTheSchema() throws Exception {
         gateway.cluster().addTopic("typed-sheet", 1);
         gateway.addSchema(

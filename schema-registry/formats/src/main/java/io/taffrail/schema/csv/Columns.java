@@ -64,6 +64,15 @@ final class Columns {
                         new Dates(options));
     }
 
+    /** A column without a name has the empty string. */
+    List<String> names() {
+        return names;
+    }
+
+    char separator() {
+        return separator;
+    }
+
     private int findKey() {
         String wanted = options.keyColumn();
         if (wanted == null) {
@@ -232,7 +241,7 @@ final class Columns {
                 : row.cell(field.column).isBlank();
     }
 
-    private String cell(Row row, int column) {
+    String cell(Row row, int column) {
         String cell = row.cell(column);
         if (!isSpaced || row.quoted().get(column)) {
             return cell;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param headerLine one-based
  * @param dateOrder {@code dmy} or {@code mdy}
  * @param padsRows whether a row may have fewer cells than the header
+ * @param infersTypes whether the columns of a topic without a schema get inferred types
  * @param spelling how the user writes an option, as a flag or as a query parameter
  */
 public record CsvOptions(
@@ -23,6 +24,7 @@ public record CsvOptions(
         @Nullable String dateOrder,
         @Nullable ZoneId timeZone,
         boolean padsRows,
+        boolean infersTypes,
         UnaryOperator<String> spelling) {
 
     /**
@@ -33,7 +35,7 @@ public record CsvOptions(
             Function<String, @Nullable String> values, UnaryOperator<String> spelling) {
         var given = new Given(values, spelling);
         String decimal = given.oneOf("decimal", "point", "comma");
-        String pad = given.oneOf("pad_rows", "true", "false", "");
+
         return new CsvOptions(
                 values.apply("key_column"),
                 given.separator(),
@@ -41,7 +43,21 @@ public record CsvOptions(
                 decimal == null ? null : Character.valueOf(decimal.equals("comma") ? ',' : '.'),
                 given.oneOf("date_order", "dmy", "mdy"),
                 given.timeZone(),
-                pad != null && !pad.equals("false"),
+                given.flag("pad_rows"),
+                given.flag("infer_types"),
+                spelling);
+    }
+
+    CsvOptions withDecimalMark(@Nullable Character mark) {
+        return new CsvOptions(
+                keyColumn,
+                separator,
+                headerLine,
+                mark,
+                dateOrder,
+                timeZone,
+                padsRows,
+                infersTypes,
                 spelling);
     }
 
@@ -59,6 +75,11 @@ public record CsvOptions(
                 throw invalid(name, text, choices[0] + " or " + choices[1]);
             }
             return text;
+        }
+
+        boolean flag(String name) {
+            String text = oneOf(name, "true", "false", "");
+            return text != null && !text.equals("false");
         }
 
         @Nullable Character separator() {

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a CSV text as one JSON object per row, in constant memory. Types come from the schemas;
- * without one, every cell is text. Each method throws {@link CsvException} for invalid input.
+ * Reads a CSV text as one JSON object per row, in constant memory. Types come from the schemas, or
+ * else from {@link CsvTypes}; without either, every cell is text. Each method throws {@link
+ * CsvException} for invalid input.
  */
 public final class CsvRecords {
     /** The separator, the header and the decimal mark are detected from this much of the text. */
@@ -27,6 +28,7 @@ public final class CsvRecords {
             Pattern.compile("(?i)(grand |sub)?totals?:?|sum(me)?:?|gesamt:?");
     private static final Pattern JSON_START = Pattern.compile("[\\s\\[]*+\\{\\s*+\"");
 
+    private final CsvOptions options;
     private final Target target;
     private final Consumer<String> warnings;
     private final Rows rows;
@@ -58,6 +60,20 @@ public final class CsvRecords {
      * @param warnings receives a sentence for each kind of row that is skipped or suspicious
      */
     public CsvRecords(Reader text, CsvOptions options, Target target, Consumer<String> warnings) {
+        this(text, options, target, null, warnings);
+    }
+
+    /**
+     * @param types inferred from the same text. They apply if the options request it and values
+     *     have no schema.
+     */
+    public CsvRecords(
+            Reader text,
+            CsvOptions options,
+            Target target,
+            @Nullable CsvTypes types,
+            Consumer<String> warnings) {
+        this.options = options;
         this.target = target;
         this.warnings = warnings;
         FieldType valueType =
@@ -84,7 +100,23 @@ public final class CsvRecords {
         Row header = readHeader(layout, options);
         requireNames(header, options, known);
         FieldType keyType = target.keys() == null ? null : FieldType.of(target.keys());
-        this.columns = new Columns(header, layout, options, keyType, valueType);
+        if (options.infersTypes() && types != null && target.values() == null) {
+            types.notes().forEach(warnings);
+            this.columns =
+                    new Columns(
+                            header,
+                            layout,
+                            options.withDecimalMark(types.decimalMark()),
+                            keyType,
+                            types.rowType());
+        } else {
+            this.columns = new Columns(header, layout, options, keyType, valueType);
+        }
+        if (options.infersTypes() && target.values() != null) {
+            warnings.accept(
+                    "The topic has a schema, which determines the types. %s has no effect."
+                            .formatted(options.name("infer_types")));
+        }
         if (options.headerLine() == null && !layout.titles().isEmpty()) {
             warnings.accept(
                     "Line %d is read as the header, and the text above it is skipped. Set %s to choose another line."
@@ -135,8 +167,16 @@ public final class CsvRecords {
         }
     }
 
-    /** The next record, or null after the last row. */
-    public @Nullable Converted next() {
+    CsvOptions options() {
+        return options;
+    }
+
+    Columns columns() {
+        return columns;
+    }
+
+    /** The next row of data, or null after the last one. */
+    @Nullable Row nextRow() {
         Row row = rows.next();
         for (; row != null && columns.isHeader(row); row = rows.next()) {
             if (!hasRepeatedHeader) {
@@ -154,6 +194,15 @@ public final class CsvRecords {
             warnings.accept(
                     "Line %d looks like a row of totals, and is imported as a record."
                             .formatted(row.line()));
+        }
+        return row;
+    }
+
+    /** The next record, or null after the last row. */
+    public @Nullable Converted next() {
+        Row row = nextRow();
+        if (row == null) {
+            return null;
         }
         String key = columns.key(row);
         return new Converted(

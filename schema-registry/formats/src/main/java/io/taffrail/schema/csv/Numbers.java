@@ -43,6 +43,10 @@ final class Numbers {
                 .orElse(null);
     }
 
+    static boolean isNumber(String cell, char mark) {
+        return matches(mark == '.' ? WITH_POINT : WITH_COMMA, cell);
+    }
+
     private static boolean matches(Pattern pattern, String cell) {
         return cell.length() <= CHARS_MAX && pattern.matcher(cell).matches();
     }
@@ -87,7 +91,7 @@ final class Numbers {
         return value;
     }
 
-    private static BigDecimal value(String cell, char mark) {
+    static BigDecimal value(String cell, char mark) {
         var plain = new StringBuilder();
         for (char each : cell.toCharArray()) {
             if (each == mark) {

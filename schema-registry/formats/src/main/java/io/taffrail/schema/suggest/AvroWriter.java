@@ -1,6 +1,7 @@
 package io.taffrail.schema.suggest;
 
 import io.taffrail.schema.suggest.InferredType.Bool;
+import io.taffrail.schema.suggest.InferredType.Decimal;
 import io.taffrail.schema.suggest.InferredType.Entries;
 import io.taffrail.schema.suggest.InferredType.Field;
 import io.taffrail.schema.suggest.InferredType.Fields;
@@ -75,6 +76,8 @@ final class AvroWriter {
                 }
                 yield StringNode.valueOf("double");
             }
+            case Decimal(int precision, int scale) ->
+                    logical("bytes", "decimal").put("precision", precision).put("scale", scale);
             case Text text -> text(text, path);
             case Items(Value value) ->
                     NODES.objectNode()

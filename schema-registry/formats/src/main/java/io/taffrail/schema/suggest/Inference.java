@@ -1,14 +1,24 @@
 package io.taffrail.schema.suggest;
 
 import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.csv.CsvColumn;
+import io.taffrail.schema.csv.CsvTypes;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.RecordCodec;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
 import io.taffrail.schema.format.SchemaViolation;
+import io.taffrail.schema.suggest.InferredType.Bool;
+import io.taffrail.schema.suggest.InferredType.Decimal;
+import io.taffrail.schema.suggest.InferredType.Field;
+import io.taffrail.schema.suggest.InferredType.Fields;
+import io.taffrail.schema.suggest.InferredType.Integral;
+import io.taffrail.schema.suggest.InferredType.Text;
 import io.taffrail.schema.suggest.InferredType.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -76,19 +86,58 @@ public final class Inference {
         if (records.isEmpty()) {
             throw new NoSuggestion("there are no JSON records to infer a schema from");
         }
+        var notes = new Notes();
+        return write(new TypeInference(notes).of(root), notes, records.size(), name, wanted);
+    }
+
+    /** Like {@link #suggest(String, SchemaType)}, for the rows of a CSV text. */
+    public static Suggestion suggest(CsvTypes types, String name, @Nullable SchemaType wanted)
+            throws NoSuggestion {
+        Map<String, Field> fields = new LinkedHashMap<>();
+        for (CsvColumn column : types.columns()) {
+            fields.put(
+                    column.name(),
+                    new Field(new Value(typeOf(column), column.isNullable()), false));
+        }
+        var notes = new Notes();
+        if (types.columns().stream()
+                .anyMatch(column -> column.type() == CsvColumn.Type.TIMESTAMP)) {
+            notes.add(
+                    "an Avro timestamp preserves the instant but not its offset: make the field a string to keep it");
+        }
+        int rowCount = (int) Math.min(types.rowCount(), Integer.MAX_VALUE);
+        return new Inference()
+                .write(new Value(new Fields(fields), false), notes, rowCount, name, wanted);
+    }
+
+    private static InferredType typeOf(CsvColumn column) {
+        return switch (column.type()) {
+            case STRING -> Text.ANY;
+            case BOOLEAN -> new Bool();
+            case INTEGER -> new Integral(0);
+            // The two sizes of SQL decimals leave room for larger values in later files.
+            case DECIMAL -> new Decimal(column.precision() <= 18 ? 18 : 38, column.scale());
+            case DATE -> new Text(TextForm.DATE, 0, null);
+            case TIMESTAMP -> new Text(TextForm.MOMENT, column.scale(), null);
+            case LOCAL_TIMESTAMP -> new Text(TextForm.LOCAL_TIME, column.scale(), null);
+        };
+    }
+
+    private Suggestion write(
+            Value value, Notes notes, int count, String name, @Nullable SchemaType wanted)
+            throws NoSuggestion {
         if (wanted == SchemaType.PROTOBUF) {
             throw new NoSuggestion(
                     "only Avro and JSON Schema can be inferred: request one of them");
         }
-        var notes = new Notes();
-        Value value = new TypeInference(notes).of(root);
+
         if (wanted != SchemaType.JSON) {
             try {
                 var avro = new AvroWriter();
                 String text = avro.write(value, name).toString();
                 requireMatch(SchemaType.AVRO, text);
                 avro.notes().all().forEach(notes::add);
-                return new Suggestion(SchemaType.AVRO, text, records.size(), notes.all());
+                return new Suggestion(SchemaType.AVRO, text, count, notes.all());
             } catch (NoSuggestion e) {
                 if (wanted == SchemaType.AVRO) {
                     throw new NoSuggestion(e.getMessage() + ". JSON Schema can express it");
@@ -98,7 +147,7 @@ public final class Inference {
         }
         String text = JsonSchemaWriter.write(value, name).toString();
         requireMatch(SchemaType.JSON, text);
-        return new Suggestion(SchemaType.JSON, text, records.size(), notes.all());
+        return new Suggestion(SchemaType.JSON, text, count, notes.all());
     }
 
     private void requireMatch(SchemaType type, String text) throws NoSuggestion {

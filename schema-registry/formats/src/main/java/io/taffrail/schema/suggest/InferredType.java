@@ -22,6 +22,9 @@ sealed interface InferredType {
      */
     record Fraction(boolean isTooLarge) implements InferredType {}
 
+    /** A number with a fixed number of fractional digits. */
+    record Decimal(int precision, int scale) implements InferredType {}
+
     /**
      * @param form the format of all values, or null for arbitrary text
      * @param fractionDigits the maximum number of fractional-second digits

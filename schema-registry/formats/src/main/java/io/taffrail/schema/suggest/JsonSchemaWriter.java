@@ -1,6 +1,7 @@
 package io.taffrail.schema.suggest;
 
 import io.taffrail.schema.suggest.InferredType.Bool;
+import io.taffrail.schema.suggest.InferredType.Decimal;
 import io.taffrail.schema.suggest.InferredType.Entries;
 import io.taffrail.schema.suggest.InferredType.Fields;
 import io.taffrail.schema.suggest.InferredType.Fraction;
@@ -62,7 +63,7 @@ final class JsonSchemaWriter {
             case Unknown _ -> "null";
             case Bool _ -> "boolean";
             case Integral _ -> "integer";
-            case Fraction _ -> "number";
+            case Fraction _, Decimal _ -> "number";
             case Text _ -> "string";
             case Items _ -> "array";
             case Entries _, Fields _ -> "object";
@@ -101,7 +102,7 @@ final class JsonSchemaWriter {
                 }
                 rules.put("additionalProperties", false);
             }
-            case Unknown _, Bool _, Integral _, Fraction _, Union _ -> {
+            case Unknown _, Bool _, Integral _, Fraction _, Decimal _, Union _ -> {
                 // The type name is sufficient.
             }
         }

@@ -1,6 +1,6 @@
 /**
- * Suggests a schema for schemaless JSON records. Pure: the same records give the same schema. An
- * inference is confined to one thread.
+ * Suggests a schema for schemaless JSON records or the columns of a CSV text. Pure: the same
+ * records give the same schema. An inference is confined to one thread.
  */
 @NullMarked
 package io.taffrail.schema.suggest;

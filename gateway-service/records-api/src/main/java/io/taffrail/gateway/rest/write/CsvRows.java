@@ -8,6 +8,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
@@ -15,16 +16,17 @@ import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.schema.csv.CsvException;
 import io.taffrail.schema.csv.CsvOptions;
 import io.taffrail.schema.csv.CsvRecords;
+import io.taffrail.schema.csv.CsvTypes;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.text.TextException;
 import io.taffrail.text.TextReader;
-import java.io.InputStream;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A produce request with {@code mode=csv}. Only the next rows of its body are on the heap. */
@@ -47,6 +49,7 @@ final class CsvRows {
     private final CsvRecords.Target target;
     private final boolean hasCharset;
     private final Set<String> warnings = new LinkedHashSet<>();
+    private @Nullable CsvTypes types;
 
     /**
      * @throws ProblemException for invalid parameters
@@ -104,24 +107,65 @@ final class CsvRows {
      * @param body already converted to UTF-8 if it had a byte-order mark or a charset
      */
     RecordSource records(HeldBytes body, long nowMs) {
-        InputStream bytes = body.stream();
-        Reader text =
-                hasCharset
-                        ? TextReader.strict(bytes, SOURCE, UTF_8)
-                        : TextReader.detecting(bytes, SOURCE, warnings::add);
-        return new Portions(text, body.size(), nowMs);
+        return new Portions(body, nowMs);
+    }
+
+    /** Validates all rows, and describes what an import would write. */
+    CsvPreview preview(HeldBytes body, RequestMemory memory) throws InterruptedException {
+        try (var _ = memory.sending().takeInProgress(new Portions(body, 0).nextHeapBytes())) {
+            return parse(() -> {
+                CsvTypes inferred = types(body);
+                var preview = new CsvPreview(inferred, target, warnings);
+                var rows = new CsvRecords(text(body), options, target, inferred, warnings::add);
+                for (CsvRecords.Converted row = rows.next(); row != null; row = rows.next()) {
+                    key(row.key());
+                    preview.add(row);
+                    if (row.line() % RecordSource.PORTION_RECORDS == 0) {
+                        Thread.yield();
+                    }
+                }
+                return preview;
+            });
+        }
+    }
+
+    boolean hasKey() {
+        return options.keyColumn() != null || request.key() != null;
+    }
+
+    private Reader text(HeldBytes body) {
+        return hasCharset
+                ? TextReader.strict(body.stream(), SOURCE, UTF_8)
+                : TextReader.detecting(body.stream(), SOURCE, warnings::add);
+    }
+
+    private CsvTypes types(HeldBytes body) {
+        if (types == null) {
+            types = CsvTypes.infer(new CsvRecords(text(body), options, target, warnings::add));
+        }
+        return types;
+    }
+
+    private static <T> T parse(Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (CsvException e) {
+            throw problem(e);
+        } catch (TextException e) {
+            throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
     }
 
     private final class Portions implements RecordSource {
-        private final Reader text;
+        private final HeldBytes body;
         private final long bodyBytes;
         private final long nowMs;
         private @Nullable CsvRecords rows;
         private CsvRecords.@Nullable Converted ahead;
 
-        Portions(Reader text, long bodyBytes, long nowMs) {
-            this.text = text;
-            this.bodyBytes = bodyBytes;
+        Portions(HeldBytes body, long nowMs) {
+            this.body = body;
+            this.bodyBytes = body.size();
             this.nowMs = nowMs;
         }
 
@@ -140,18 +184,14 @@ final class CsvRows {
 
         @Override
         public List<NewRecord> next() {
-            try {
-                return read(rows == null ? start() : rows);
-            } catch (CsvException e) {
-                throw problem(e);
-            } catch (TextException e) {
-                throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
-            }
+            return parse(() -> read(rows == null ? start() : rows));
         }
 
         /** Not in the constructor, which runs before memory is reserved. */
         private CsvRecords start() {
-            rows = new CsvRecords(text, options, target, warnings::add);
+            CsvTypes inferred =
+                    options.infersTypes() && target.values() == null ? types(body) : null;
+            rows = new CsvRecords(text(body), options, target, inferred, warnings::add);
             ahead = rows.next();
             return rows;
         }
@@ -173,20 +213,20 @@ final class CsvRows {
             }
             return records;
         }
+    }
 
-        private byte @Nullable [] key(byte @Nullable [] cell) {
-            if (cell == null) {
-                return request.key();
-            }
-            if (target.keys() != null) {
-                return cell;
-            }
-            if (keyFormat == DataFormat.BASE64) {
-                return ProduceRequest.base64Key("the key", new String(cell, UTF_8));
-            }
-            return keyFormat.isNumber()
-                    ? ProduceRequest.numericKey(new String(cell, UTF_8), keyFormat)
-                    : cell;
+    private byte @Nullable [] key(byte @Nullable [] cell) {
+        if (cell == null) {
+            return request.key();
         }
+        if (target.keys() != null) {
+            return cell;
+        }
+        if (keyFormat == DataFormat.BASE64) {
+            return ProduceRequest.base64Key("the key", new String(cell, UTF_8));
+        }
+        return keyFormat.isNumber()
+                ? ProduceRequest.numericKey(new String(cell, UTF_8), keyFormat)
+                : cell;
     }
 }

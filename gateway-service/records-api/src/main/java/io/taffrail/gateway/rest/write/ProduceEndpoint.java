@@ -69,6 +69,10 @@ public final class ProduceEndpoint {
                     Problem.badRequest(
                             "Kafka-Tombstone applies only to a single record without a body: omit it, or use \"value\":null with mode=record"));
         }
+        if (PlanRequest.flag(call.request(), PlanRequest.DRY_RUN)) {
+            preview(call, topicName);
+            return;
+        }
         TopicImage topic = topic(call, topicName);
         RequestKey key = key(call);
         if (CsvRows.isRequested(call)) {
@@ -98,6 +102,23 @@ public final class ProduceEndpoint {
             }
         } else {
             lines(call, topic, key);
+        }
+    }
+
+    /** Does not create the topic. */
+    private void preview(HttpCall call, String topic) throws IOException, InterruptedException {
+        if (!CsvRows.isRequested(call)) {
+            throw new ProblemException(
+                    Problem.badRequest("dry_run requires mode=csv. Nothing was changed."));
+        }
+        var rows = new CsvRows(call, schemas, topic, topics.recordBytesMax(topic));
+        if (topics.isCompacted(topic) && !rows.hasKey()) {
+            throw new ProblemException(
+                    Problem.unprocessable(
+                            "Topic " + topic + " is compacted and requires keys. Set key_column."));
+        }
+        try (HeldBytes text = bodies.holdText(call.request())) {
+            rows.preview(text, bodies.memory()).send(call, topic);
         }
     }
 

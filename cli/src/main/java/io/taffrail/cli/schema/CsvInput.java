@@ -1,38 +1,39 @@
-package io.taffrail.cli;
+package io.taffrail.cli.schema;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.schema.ClusterSchemas.Numbered;
-import io.taffrail.cli.schema.TopicRecords;
 import io.taffrail.schema.csv.CsvException;
 import io.taffrail.schema.csv.CsvOptions;
 import io.taffrail.schema.csv.CsvRecords;
+import io.taffrail.schema.csv.CsvTypes;
 import io.taffrail.text.TextFile;
 import io.taffrail.text.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options and the file reader for the CSV mode of {@code produce}. */
-final class CsvInput {
+/** The options and the file reader for {@code produce --csv} and {@code schema infer --csv}. */
+public final class CsvInput {
     /** A row may be larger than its record, because serialization or compression shrinks it. */
     private static final int ROW_CHARS_MAX = 8 << 20;
 
     @Option(
             names = "--csv",
             required = true,
-            description =
-                    "Read CSV from @FILE or standard input, and send each row as a JSON object. Types come from the topic's schema.")
+            description = "Read CSV from @FILE or standard input. Each row is a JSON object.")
     private boolean isCsv;
 
     @Option(
@@ -76,7 +77,13 @@ final class CsvInput {
             description = "Treat cells that are missing at the end of a row as empty.")
     private boolean padsRows;
 
-    boolean hasKeyColumn() {
+    @Option(
+            names = "--infer-types",
+            description =
+                    "Without a schema, infer numbers, booleans and dates from all rows (default: every cell is a string).")
+    private boolean infersTypes;
+
+    public boolean hasKeyColumn() {
         return keyColumn != null;
     }
 
@@ -87,44 +94,81 @@ final class CsvInput {
      * @param arguments one file as {@code @FILE}, or none for standard input
      * @param encoding null to detect it
      */
-    void read(
+    public void read(
             List<String> arguments,
             @Nullable Charset encoding,
             TopicRecords schemas,
             Consumer<CsvRecords.Converted> check,
             Consumer<CsvRecords.Converted> send)
             throws IOException {
-        String file = file(arguments);
         var target =
                 new CsvRecords.Target(
                         schemas.keys().map(Numbered::schema).orElse(null),
                         schemas.values().map(Numbered::schema).orElse(null),
                         ROW_CHARS_MAX);
+        String file = file(arguments);
         // A pipe can be read only once, and a file could change between the passes.
-        try (InputStream in = InputFile.open(file, "Specify a CSV file as @FILE.");
+        try (InputStream in = open(file);
                 FileChannel copy =
                         FileChannel.open(
                                 Files.createTempFile("taffrail-csv-", null),
                                 StandardOpenOption.READ,
                                 StandardOpenOption.WRITE,
                                 StandardOpenOption.DELETE_ON_CLOSE)) {
-            CsvOptions options =
-                    CsvOptions.parse(this::option, name -> "--" + name.replace('_', '-'));
-            OutputStream out = Channels.newOutputStream(copy);
-            in.transferTo(out);
-            forEach(
-                    new CsvRecords(
-                            text(copy, file, encoding, TextFile::warn),
-                            options,
-                            target,
-                            TextFile::warn),
-                    check);
-            forEach(
-                    new CsvRecords(text(copy, file, encoding, _ -> {}), options, target, _ -> {}),
-                    send);
+            CsvOptions options = options();
+            in.transferTo(Channels.newOutputStream(copy));
+            Set<String> shown = new HashSet<>();
+            Consumer<String> warnings =
+                    warning -> {
+                        if (shown.add(warning)) {
+                            TextFile.warn(warning);
+                        }
+                    };
+            CsvTypes types = null;
+            if (infersTypes && target.values() == null) {
+                Reader text =
+                        text(Channels.newInputStream(copy.position(0)), file, encoding, warnings);
+                types = CsvTypes.infer(new CsvRecords(text, options, target, warnings));
+                System.err.println(
+                        "column types: "
+                                + types.columns().stream()
+                                        .map(each -> each.name() + " " + each.type())
+                                        .collect(Collectors.joining(", ")));
+            }
+            for (Consumer<CsvRecords.Converted> action : List.of(check, send)) {
+                Reader text =
+                        text(Channels.newInputStream(copy.position(0)), file, encoding, warnings);
+                var rows = new CsvRecords(text, options, target, types, warnings);
+                for (CsvRecords.Converted row = rows.next(); row != null; row = rows.next()) {
+                    action.accept(row);
+                }
+            }
         } catch (CsvException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Infers the column types. The parameters are those of {@link #read}. */
+    public CsvTypes infer(List<String> arguments, @Nullable Charset encoding) throws IOException {
+        String file = file(arguments);
+        try (InputStream in = open(file)) {
+            return CsvTypes.infer(
+                    new CsvRecords(
+                            text(in, file, encoding, TextFile::warn),
+                            options(),
+                            new CsvRecords.Target(null, null, ROW_CHARS_MAX),
+                            TextFile::warn));
+        } catch (CsvException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private CsvOptions options() {
+        return CsvOptions.parse(this::option, name -> "--" + name.replace('_', '-'));
+    }
+
+    private static InputStream open(String file) {
+        return InputFile.open(file, "Specify a CSV file as @FILE.");
     }
 
     private static String file(List<String> arguments) {
@@ -140,18 +184,10 @@ final class CsvInput {
     }
 
     private static Reader text(
-            FileChannel copy, String file, @Nullable Charset encoding, Consumer<String> warnings)
-            throws IOException {
-        InputStream bytes = Channels.newInputStream(copy.position(0));
+            InputStream bytes, String file, @Nullable Charset encoding, Consumer<String> warnings) {
         return encoding == null
                 ? TextReader.detecting(bytes, InputFile.name(file), warnings)
                 : TextReader.strict(bytes, InputFile.name(file), encoding);
-    }
-
-    private static void forEach(CsvRecords rows, Consumer<CsvRecords.Converted> action) {
-        for (CsvRecords.Converted row = rows.next(); row != null; row = rows.next()) {
-            action.accept(row);
-        }
     }
 
     private @Nullable String option(String name) {
@@ -163,6 +199,7 @@ final class CsvInput {
             case "date_order" -> dateOrder;
             case "time_zone" -> timeZone;
             case "pad_rows" -> Boolean.toString(padsRows);
+            case "infer_types" -> Boolean.toString(infersTypes);
             default -> throw new IllegalArgumentException("Unknown CSV option " + name + ".");
         };
     }
