@@ -27,6 +27,7 @@
     <module>gateway-service</module>
     <module>web-ui</module>
     <module>standalone</module>
+    <module>backup</module>
     <module>cli</module>
     <module>system-tests</module>
     <module>simulation</module>
@@ -57,6 +58,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <!-- 2.0.0.1 loses the reason when a statement fails while its answer is read. -->
     <duckdb.version>1.5.6.0</duckdb.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
     <archunit.version>1.5.0</archunit.version>
@@ -114,6 +116,7 @@
       <dependency><groupId>io.taffrail</groupId><artifactId>schema-rules</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>web-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>standalone</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
 

@@ -90,6 +90,8 @@ public final class BrokerHandlers {
         handlers.add(new BrokerStatsHandler(partitions, requests));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));
         handlers.add(new PartitionStatusHandler(partitions));
+        handlers.add(new ExportMetadataHandler(link, configs));
+        handlers.add(new ImportMetadataHandler(link));
         var creation = new TopicCreation(link);
         handlers.add(new MetadataHandler(link::image, configs, creation));
         handlers.add(new FindCoordinatorHandler(link::image, creation));

@@ -23,6 +23,7 @@ import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.RestoredRecords;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -115,6 +116,10 @@ final class ProduceHandler implements ApiHandler {
         }
         ByteBuffer records =
                 data.records() instanceof MemoryRecords memory ? memory.buffer() : null;
+        if (records != null && RestoredRecords.areIn(request)) {
+            restore(exchange, operation, partitionResponse, partition, records);
+            return;
+        }
         if (records == null || !records.hasRemaining()) {
             operation.reject(
                     partitionResponse,
@@ -174,6 +179,35 @@ final class ProduceHandler implements ApiHandler {
                                         partition.id(),
                                         records)
                                 : null,
+                        exchange.asWriteSource()));
+    }
+
+    /** The records are not validated, so only a super user may send them. */
+    private static void restore(
+            Exchange exchange,
+            ProduceOperation operation,
+            PartitionProduceResponse partitionResponse,
+            Partition partition,
+            ByteBuffer records) {
+        if (!exchange.access().isUnlimited()) {
+            operation.reject(
+                    partitionResponse,
+                    new Rejection(
+                            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                            "only a super user can restore " + partition.id()));
+            return;
+        }
+        exchange.frame().retain();
+        operation.expectOneMore();
+        partition.append(
+                new PendingAppend(
+                        new AppendRequest(records, AppendOrigin.RESTORE, exchange.peer()),
+                        Acks.ALL,
+                        exchange.receivedNs() + operation.request.timeoutMs() * 1_000_000L,
+                        exchange.frame()::release,
+                        result -> operation.onResult(partitionResponse, partition, result),
+                        null,
+                        null,
                         exchange.asWriteSource()));
     }
 

@@ -155,6 +155,7 @@ public final class Partition {
     /** Assumes the role that the controller assigned. Call on the loop. */
     void become(PartitionImage image, LogConfig newConfig, int newMinInSyncReplicas) {
         boolean isSameEpoch = assigned.leaderEpoch() == image.leaderEpoch();
+        boolean wasRestoring = config.isRestoring();
         assigned = image;
         config = newConfig;
         compacting.configure(newConfig);
@@ -164,6 +165,9 @@ public final class Partition {
         }
         if (role instanceof Leader leader && isSameEpoch) {
             leading.onChanged(leader.state(), image, minInSyncReplicas);
+            if (wasRestoring != newConfig.isRestoring()) {
+                publish();
+            }
         } else if (!isSameEpoch && !(role instanceof Offline)) {
             // A leader change does not bring a partition on a failed disk back online.
             leading.end(
@@ -312,7 +316,11 @@ public final class Partition {
                         ? leader.state().highWatermark()
                         : following.highWatermark());
         return published.publish(
-                opened.view(), role, following.highWatermark(), leading.isIsolated());
+                opened.view(),
+                role,
+                following.highWatermark(),
+                leading.isIsolated(),
+                config.isRestoring());
     }
 
     /** The log's compaction status; null if it is not open or not compacted. Thread-safe. */

@@ -11,7 +11,7 @@ import io.taffrail.broker.storage.read.LogView;
  * @param isLeader whether this broker is the leader
  * @param isHighWatermarkCurrent whether the high watermark has reached the start offset of the
  *     leader's epoch; until then, a previous leader may have exposed more than this one knows to be
- *     replicated
+ *     replicated. It is also false while the topic is being restored
  * @param isIsolated whether this leader is isolated and has probably been replaced, so clients
  *     should look for the new one
  */
@@ -23,13 +23,14 @@ public record PartitionView(
         boolean isHighWatermarkCurrent,
         boolean isIsolated) {
 
-    static PartitionView ofLeader(LogView log, LeaderState state, boolean isIsolated) {
+    static PartitionView ofLeader(
+            LogView log, LeaderState state, boolean isIsolated, boolean isRestoring) {
         return new PartitionView(
                 log,
                 state.highWatermark(),
                 state.leaderEpoch(),
                 true,
-                state.isHighWatermarkCurrent(),
+                state.isHighWatermarkCurrent() && !isRestoring,
                 isIsolated);
     }
 

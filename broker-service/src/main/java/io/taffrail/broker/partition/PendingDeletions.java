@@ -65,7 +65,9 @@ final class PendingDeletions {
     }
 
     private @Nullable Rejection rejection(LeaderState state, PartitionLog log, long offset) {
-        if (log.config().isCompacted() && !log.config().isDeleted()) {
+        if (log.config().isCompacted()
+                && !log.config().isDeleted()
+                && !log.config().isRestoring()) {
             return new Rejection(
                     ErrorCode.POLICY_VIOLATION,
                     ("cannot delete records of %s by offset, because its cleanup.policy is compact: write a"

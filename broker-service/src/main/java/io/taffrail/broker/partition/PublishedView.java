@@ -37,12 +37,16 @@ final class PublishedView {
      * @param isIsolated whether the leader is isolated and has probably been replaced
      */
     PartitionView publish(
-            LogView log, ReplicaRole role, long followedHighWatermark, boolean isIsolated) {
+            LogView log,
+            ReplicaRole role,
+            long followedHighWatermark,
+            boolean isIsolated,
+            boolean isRestoring) {
         PartitionView before = view;
         PartitionView next =
                 switch (role) {
                     case ReplicaRole.Leader leader ->
-                            PartitionView.ofLeader(log, leader.state(), isIsolated);
+                            PartitionView.ofLeader(log, leader.state(), isIsolated, isRestoring);
                     case ReplicaRole.Follower follower ->
                             PartitionView.ofFollower(
                                     log, followedHighWatermark, follower.leaderEpoch());

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param flushMs {@code flush.ms}: the maximum time that an append stays unsynced in that case
  * @param isDeleted {@code cleanup.policy} contains {@code delete}
  * @param isCompacted {@code cleanup.policy} contains {@code compact}
+ * @param isRestoring {@code restore.in.progress}
+ * @param retentionPausedUntilMs {@code restore.retention.paused.until.ms}
  * @param recordCheck additional validation of produced records, or null
  */
 public record LogConfig(
@@ -49,6 +51,8 @@ public record LogConfig(
         boolean isDeleted,
         boolean isCompacted,
         CompactionRules compaction,
+        boolean isRestoring,
+        long retentionPausedUntilMs,
         @Nullable RecordCheck recordCheck) {
 
     public static final LogConfig DEFAULT =
@@ -71,11 +75,18 @@ public record LogConfig(
                     true,
                     false,
                     CompactionRules.DEFAULT,
+                    false,
+                    0,
                     null);
 
     /** Whether an append counts as durable only when it is synced. */
     public boolean isSyncedBeforeAck() {
         return flushMessages == 1;
+    }
+
+    /** Whether {@code retention.ms} and {@code retention.bytes} apply at that time. */
+    public boolean appliesRetention(long nowMs) {
+        return isDeleted && !isRestoring && nowMs >= retentionPausedUntilMs;
     }
 
     /** Whether {@code max.compaction.lag.ms} applies. */
@@ -130,6 +141,8 @@ public record LogConfig(
         private boolean isDeleted;
         private boolean isCompacted;
         private CompactionRules compaction;
+        private final boolean isRestoring;
+        private final long retentionPausedUntilMs;
         private @Nullable RecordCheck recordCheck;
 
         private Builder(LogConfig from) {
@@ -151,6 +164,8 @@ public record LogConfig(
             isDeleted = from.isDeleted;
             isCompacted = from.isCompacted;
             compaction = from.compaction;
+            isRestoring = from.isRestoring;
+            retentionPausedUntilMs = from.retentionPausedUntilMs;
             recordCheck = from.recordCheck;
         }
 
@@ -269,6 +284,8 @@ public record LogConfig(
                     isDeleted,
                     isCompacted,
                     compaction,
+                    isRestoring,
+                    retentionPausedUntilMs,
                     recordCheck);
         }
     }

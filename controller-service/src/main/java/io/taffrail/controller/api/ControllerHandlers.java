@@ -50,6 +50,7 @@ public final class ControllerHandlers {
                 new AlterClientQuotasHandler(proposer),
                 new ChangeApiKeyHandler(proposer),
                 new ChangeAccessHandler(proposer),
+                new ImportMetadataHandler(proposer),
                 new ElectLeadersHandler(proposer),
                 new AlterPartitionReassignmentsHandler(proposer),
                 new ListPartitionReassignmentsHandler(proposer),

@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.taffrail.controller.decide.ClusterSize;
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.controller.quorum.QuorumStatus;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -41,6 +42,7 @@ final class ControllerScrape implements MultiCollector {
         PartitionCounts partitionCounts = PartitionCounts.of(image);
         taffrailMetrics(exposition, partitionCounts);
         nodes(exposition, image);
+        backup(exposition, image);
         kafkaMetrics(exposition, image, partitionCounts, isLeader);
         if (isLeader) {
             quorum(exposition);
@@ -85,6 +87,23 @@ final class ControllerScrape implements MultiCollector {
                                 .count();
                 nodes.add(count, "role", word, "state", state);
             }
+        }
+    }
+
+    private static void backup(Exposition to, MetadataImage image) {
+        long lastMs = BackupConfigs.lastMs(image);
+        long maxAgeMs = BackupConfigs.maxAgeMs(image);
+        if (lastMs >= 0) {
+            to.gauge(
+                            "taffrail_backup_last_success_timestamp_seconds",
+                            "When the last successful backup began; 0 if every backup has failed")
+                    .add(lastMs / 1000.0);
+        }
+        if (maxAgeMs >= 0) {
+            to.gauge(
+                            "taffrail_backup_max_age_seconds",
+                            "The age above which the last backup is overdue")
+                    .add(maxAgeMs / 1000.0);
         }
     }
 

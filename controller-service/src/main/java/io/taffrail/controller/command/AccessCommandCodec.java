@@ -7,6 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
 import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
+import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.QuotaEdit;
 import io.taffrail.controller.command.ControllerCommand.RemoveAcls;
 import io.taffrail.kernel.access.AclFilter;
@@ -15,6 +16,7 @@ import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.metadata.AccessChangeCodec;
 import io.taffrail.kernel.metadata.AccessCodec;
+import io.taffrail.kernel.metadata.EventCodec;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,10 @@ final class AccessCommandCodec {
                 out.u8(24);
                 AccessChangeCodec.write(out, c.change());
             }
+            case ImportMetadata c -> {
+                out.u8(26);
+                out.list(c.events(), event -> EventCodec.write(out, event));
+            }
             case ChangeApiKey c -> {
                 out.u8(22);
                 out.text(c.id());
@@ -83,6 +89,7 @@ final class AccessCommandCodec {
     /** Returns null if the tag is not that of an access command. */
     static @Nullable AccessCommand read(FieldReader in, int tag) {
         return switch (tag) {
+            case 26 -> new ImportMetadata(in.list(() -> EventCodec.read(in)));
             case 18 -> new AddAcls(in.list(() -> AccessCodec.readAcl(in)));
             case 19 -> new RemoveAcls(in.list(() -> readFilter(in)));
             case 20 -> new ChangePassword(in.text(), in.list(() -> readCredentialEdit(in)));

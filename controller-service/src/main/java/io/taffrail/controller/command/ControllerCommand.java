@@ -8,6 +8,7 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.Collections;
@@ -261,6 +262,13 @@ public sealed interface ControllerCommand {
     record ChangeApiKey(String id, @Nullable ApiKey key) implements AccessCommand {}
 
     record ChangeAccess(AccessChange change) implements AccessCommand {}
+
+    /** Adds the users, ACLs, quotas, webhooks and group settings of a backup. */
+    record ImportMetadata(List<MetadataEvent> events) implements AccessCommand {
+        public ImportMetadata {
+            events = List.copyOf(events);
+        }
+    }
 
     /** A partition, identified by its topic's name. */
     record PartitionName(String topic, int partition) {}

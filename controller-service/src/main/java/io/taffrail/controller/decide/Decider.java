@@ -20,6 +20,7 @@ import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
+import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.RemoveAcls;
@@ -98,6 +99,7 @@ public final class Decider {
                     AccountRules.revokingDerivedKeys(
                             image, UserRules.changeApiKey(image, c, stamp.nowMs()));
             case ChangeAccess c -> AccountRules.change(image, c.change(), stamp.nowMs());
+            case ImportMetadata c -> BackupRules.importMetadata(image, c);
             case ChangeQuotas c -> QuotaRules.change(image, c);
         };
     }

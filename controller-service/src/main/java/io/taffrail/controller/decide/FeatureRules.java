@@ -8,6 +8,7 @@ import io.taffrail.controller.command.ControllerCommand.AccessCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
+import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.BrokerConfigs;
@@ -60,6 +61,7 @@ public final class FeatureRules {
                 ? unsupported(update)
                         .or(() -> QueueRules.downgradeRejection(image, update))
                         .or(() -> NotificationRules.downgradeRejection(image, update))
+                        .or(() -> BackupRules.downgradeRejection(image, update))
                 : checkLevel(image, command)
                         .or(() -> LevelGatedSettings.checkPerBroker(command))
                         .or(() -> QueueRules.rejection(image, command))
@@ -136,6 +138,9 @@ public final class FeatureRules {
                     RULES, RulesLevels.CLUSTER_SETTINGS, shared.get());
         }
         var events = new ArrayList<MetadataEvent>();
+        if (command.level() < RulesLevels.BACKUPS) {
+            events.addAll(BackupRules.downgradeEvents(image));
+        }
         if (command.level() < RulesLevels.DEAD_LETTER_CREATORS) {
             events.addAll(QueueRules.withoutCreators(image));
         }
@@ -191,6 +196,9 @@ public final class FeatureRules {
     private static short levelNeeded(ControllerCommand command) {
         if (command instanceof ReportReplicas) {
             return RulesLevels.REPLICA_REPORTS;
+        }
+        if (command instanceof ImportMetadata || BackupRules.setsBackupSetting(command)) {
+            return RulesLevels.BACKUPS;
         }
         if (command instanceof ChangeAccess) {
             return RulesLevels.ACCOUNTS;

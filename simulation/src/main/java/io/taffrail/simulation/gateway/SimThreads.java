@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Runs blocking code in virtual time. Exactly one thread runs at any moment, and the scheduler
  * decides which, so a seed still gives the same run.
  */
-final class SimThreads implements AutoCloseable {
+public final class SimThreads implements AutoCloseable {
     private final SimScheduler scheduler;
     private final Semaphore yielded = new Semaphore(0);
     private final Set<Semaphore> blocked = new LinkedHashSet<>();
@@ -27,12 +27,12 @@ final class SimThreads implements AutoCloseable {
         private static final long serialVersionUID = 1L;
     }
 
-    SimThreads(SimScheduler scheduler) {
+    public SimThreads(SimScheduler scheduler) {
         this.scheduler = scheduler;
     }
 
     /** Returns threads that pause and exit with the process. */
-    Sleeper of(SimProcess process) {
+    public Sleeper of(SimProcess process) {
         return new Sleeper() {
             @Override
             public void start(Runnable task) {

@@ -35,6 +35,12 @@ final class Appender {
 
     private static final int RECOMPRESSED_BYTES_MAX = 1 << 20;
 
+    private static final Rejected RESTORING =
+            new Rejected(
+                    new Rejection(
+                            ErrorCode.LEADER_NOT_AVAILABLE,
+                            "the topic is being restored: retry when `taffrail restore` has finished"));
+
     private final LogState state;
     private final BatchValidator validator;
     private final BatchAdmission admission;
@@ -103,7 +109,14 @@ final class Appender {
             }
             request.timer().stop(startNs);
             if (result == null) {
-                result = makeRoom(request, batch, validator.maxTimestamp(), nowMs, results);
+                result =
+                        makeRoom(
+                                request,
+                                FreeSpace.Writer.PRODUCER,
+                                batch,
+                                validator.maxTimestamp(),
+                                nowMs,
+                                results);
             }
             if (result == null) {
                 enqueue(i, batch, leaderEpoch, nowMs);
@@ -119,6 +132,71 @@ final class Appender {
         flush(results);
 
         return results;
+    }
+
+    /** Appends as the leader of a topic that is being restored. Only the restore may write. */
+    AppendResult[] restore(List<AppendRequest> requests, int leaderEpoch, long nowMs)
+            throws IOException {
+        var results = new AppendResult[requests.size()];
+        for (int i = 0; i < results.length; i++) {
+            AppendRequest request = requests.get(i);
+            results[i] =
+                    switch (request.origin()) {
+                        case RESTORE -> restore(request.batches(), leaderEpoch, nowMs);
+                        // No transaction has records here, and its coordinator must not wait.
+                        case MARKER, NEXT_EPOCH_MARKER -> atEnd();
+                        case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR -> {
+                            onRejected(List.of(request));
+                            yield RESTORING;
+                        }
+                    };
+        }
+        return results;
+    }
+
+    /** Skips the batches that the log already has, so a request can be repeated. */
+    private AppendResult restore(ByteBuffer batches, int leaderEpoch, long nowMs)
+            throws IOException {
+        int first = batches.position();
+        long expectedOffset = state.endOffset();
+        for (int at = first; at < batches.limit(); at += header.sizeInBytes()) {
+            if (!header.wrapIfComplete(batches, at)
+                    || header.hasProducerId()
+                    || header.isControl()) {
+                return new Rejected(
+                        new Rejection(
+                                ErrorCode.INVALID_RECORD,
+                                "a restore must send complete batches without a producer"));
+            }
+            if (header.baseOffset() > expectedOffset) {
+                return new Rejected(
+                        new Rejection(
+                                ErrorCode.OFFSET_OUT_OF_RANGE,
+                                "the restore sent offset %d, but the next offset is %d"
+                                        .formatted(header.baseOffset(), expectedOffset)));
+            }
+            if (header.lastOffset() < state.endOffset()) {
+                first = at + header.sizeInBytes();
+            }
+            expectedOffset = Math.max(expectedOffset, header.nextOffset());
+            header.partitionLeaderEpoch(leaderEpoch);
+        }
+        AppendResult result =
+                appendCopies(
+                        batches.slice(first, batches.limit() - first),
+                        FreeSpace.Writer.PRODUCER,
+                        nowMs);
+        return result instanceof Rejected ? result : atEnd();
+    }
+
+    /** Reports the log end offset, and is acknowledged once the whole log is replicated. */
+    private Appended atEnd() {
+        return new Appended(
+                state.endOffset(),
+                state.endOffset() - 1,
+                BatchHeader.NO_TIMESTAMP,
+                state.logStartOffset(),
+                false);
     }
 
     /** Records requests that were rejected for lack of space before they were validated. */
@@ -144,6 +222,7 @@ final class Appender {
      */
     private @Nullable AppendResult makeRoom(
             @Nullable AppendRequest request,
+            FreeSpace.Writer writer,
             ByteBuffer batch,
             long batchTimestamp,
             long nowMs,
@@ -151,14 +230,7 @@ final class Appender {
             throws IOException {
         try {
             if (!isInternal && !header.wrap(batch, batch.position()).isControl()) {
-                state.disk
-                        .volume()
-                        .space()
-                        .admit(
-                                request == null
-                                        ? FreeSpace.Writer.FOLLOWER
-                                        : FreeSpace.Writer.PRODUCER,
-                                batch.remaining());
+                state.disk.volume().space().admit(writer, batch.remaining());
             }
             if (!mustRoll(batch.remaining(), batchTimestamp, nowMs)) {
                 return null;
@@ -354,6 +426,11 @@ final class Appender {
      * for the next fetch.
      */
     AppendResult appendAsFollower(ByteBuffer batches, long nowMs) throws IOException {
+        return appendCopies(batches, FreeSpace.Writer.FOLLOWER, nowMs);
+    }
+
+    private AppendResult appendCopies(ByteBuffer batches, FreeSpace.Writer writer, long nowMs)
+            throws IOException {
         var results = new AppendResult[1];
         nextOffset = state.endOffset();
         isLeading = false;
@@ -375,7 +452,8 @@ final class Appender {
                     isBegunBefore
                             ? GapBatch.from(nextOffset, header)
                             : batches.slice(position, (int) sizeBytes);
-            AppendResult rejected = makeRoom(null, batch, header.maxTimestamp(), nowMs, results);
+            AppendResult rejected =
+                    makeRoom(null, writer, batch, header.maxTimestamp(), nowMs, results);
             if (rejected == null && results[0] instanceof Rejected full) {
                 // The preceding batches were rolled back, so this one would leave a gap.
                 rejected = full;

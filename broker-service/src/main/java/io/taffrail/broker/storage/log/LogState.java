@@ -360,7 +360,7 @@ final class LogState {
 
     /** A batch that was copied from another replica may have been compacted there. */
     void noteCompaction(BatchHeader batch) {
-        if (compacted.cleanOffset() == 0 && Compacted.hasChanged(batch)) {
+        if (compacted.cleanOffset() == 0 && batch.isCompacted()) {
             compacted = Compacted.IN_PART;
         }
     }

@@ -142,7 +142,10 @@ public final class PartitionLog {
             try {
                 state.finishChange();
                 state.touch();
-                AppendResult[] results = appender.append(requests, leaderEpoch, nowMs);
+                AppendResult[] results =
+                        state.config().isRestoring()
+                                ? appender.restore(requests, leaderEpoch, nowMs)
+                                : appender.append(requests, leaderEpoch, nowMs);
 
                 publish();
                 return results;

@@ -39,11 +39,11 @@ public final class Retention {
             boolean isActive = count == segments.size() - 1;
             boolean isBeforeStart = segment.endOffset <= logStartOffset && !isActive;
             boolean isTooOld =
-                    config.isDeleted()
+                    config.appliesRetention(nowMs)
                             && config.retentionMs() >= 0
                             && nowMs - segment.newestMs > config.retentionMs();
             boolean isTooLarge =
-                    config.isDeleted()
+                    config.appliesRetention(nowMs)
                             && config.retentionBytes() >= 0
                             && totalBytes - segment.sizeBytes >= config.retentionBytes();
             boolean isBlank = isActive && segment.sizeBytes == 0;

@@ -1,7 +1,6 @@
 package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.log.Inspection.Finding;
-import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.BatchVerifier;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.protocol.records.BatchHeader;
@@ -117,7 +116,7 @@ final class SegmentRepair {
         if (headerAt(segment, position).crc() == header.crc()) {
             return true;
         }
-        return !Compacted.hasChanged(header)
+        return !header.isCompacted()
                 && (!state.mayBeCompacted()
                         || isFollowed(
                                 segment, position + header.sizeInBytes(), header.nextOffset()));

@@ -1,7 +1,5 @@
 package io.taffrail.broker.storage.read;
 
-import io.taffrail.protocol.records.BatchHeader;
-
 /**
  * The compaction progress of a log.
  *
@@ -24,10 +22,5 @@ public record Compacted(long cleanOffset, long endedMs, long savedBytes) {
     /** No record before this offset belongs to an open or aborted transaction. */
     public long endedBeforeOffset() {
         return cleanOffset == IN_PART.cleanOffset ? 0 : cleanOffset;
-    }
-
-    /** Whether a compaction has rewritten the batch, so that replicas may differ in it. */
-    public static boolean hasChanged(BatchHeader batch) {
-        return batch.recordCount() <= batch.lastOffsetDelta() || batch.hasDeleteHorizon();
     }
 }

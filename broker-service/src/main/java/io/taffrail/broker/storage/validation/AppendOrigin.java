@@ -19,7 +19,9 @@ public enum AppendOrigin {
      * A marker with the producer's next epoch (KIP-890), which distinguishes a late duplicate from
      * the end of the next transaction.
      */
-    NEXT_EPOCH_MARKER;
+    NEXT_EPOCH_MARKER,
+    /** A restore: any number of batches that keep their offsets. */
+    RESTORE;
 
     public boolean isClient() {
         return this == CLIENT || this == NEXT_EPOCH_CLIENT || this == CONFIRMED_CLIENT;

@@ -25,6 +25,12 @@ public final class BatchAdmission {
                     List.of(),
                     Awaited.SCHEMAS);
 
+    private static final Rejected NOT_RESTORING =
+            new Rejected(
+                    new Rejection(
+                            ErrorCode.INVALID_TOPIC_EXCEPTION,
+                            "the topic is not being restored, so its records cannot keep their offsets"));
+
     private final BatchValidator validator;
     private final BatchHeader header = new BatchHeader();
     private final RecordErrorLimit faultsOfTurn = new RecordErrorLimit();
@@ -50,6 +56,9 @@ public final class BatchAdmission {
     /** The rejection, or null if the batch may be appended. */
     public @Nullable Rejected rejection(
             AppendRequest request, LogConfig config, int leaderEpoch, long nowMs) {
+        if (request.origin() == AppendOrigin.RESTORE) {
+            return NOT_RESTORING;
+        }
         boolean isBehind =
                 !heldOrderingKeys.isEmpty()
                         && request.origin().isUnchecked()

@@ -238,6 +238,7 @@ public final class BrokerConfigs {
         TransactionConfigs.addTo(catalogue);
         ShareConfigs.addToBroker(catalogue);
         AlertConfigs.addTo(catalogue);
+        BackupConfigs.addToBroker(catalogue);
         CleanerConfigs.addTo(catalogue);
         RebalanceConfigs.addTo(catalogue);
         IgnoredConfigs.addTo(catalogue);

@@ -124,6 +124,7 @@ public final class TopicConfigs {
         tiers(catalogue);
         SchemaConfigs.addTo(catalogue);
         ShareConfigs.addToTopic(catalogue);
+        BackupConfigs.addToTopic(catalogue);
         return catalogue.build();
     }
 

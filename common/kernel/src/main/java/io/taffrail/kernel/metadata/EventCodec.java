@@ -25,11 +25,11 @@ import java.util.UUID;
  * Encodes one event as a tag and its fields. A tag is never reused and its fields never change; a
  * change requires a new tag or a new version.
  */
-final class EventCodec {
+public final class EventCodec {
 
     private EventCodec() {}
 
-    static void write(FieldWriter out, MetadataEvent event) {
+    public static void write(FieldWriter out, MetadataEvent event) {
         switch (event) {
             case ClusterCreated e -> {
                 out.u8(1);
@@ -133,7 +133,7 @@ final class EventCodec {
         }
     }
 
-    static MetadataEvent read(FieldReader in) {
+    public static MetadataEvent read(FieldReader in) {
         int tag = in.u8();
         return switch (tag) {
             case 1 -> new ClusterCreated(in.text());

@@ -70,7 +70,7 @@ public final class ImageCodec {
     }
 
     /** The events that rebuild this image from an empty one. */
-    static List<MetadataEvent> eventsOf(MetadataImage image) {
+    public static List<MetadataEvent> eventsOf(MetadataImage image) {
         var events = new ArrayList<MetadataEvent>();
         if (!image.clusterId().isEmpty()) {
             events.add(new MetadataEvent.ClusterCreated(image.clusterId()));

@@ -91,6 +91,9 @@ public record RulesLevels(short min, short max) {
      */
     public static final short PINNED_REFERENCES = 7;
 
+    /** From this level on, backups can be restored, and the time of the last one is recorded. */
+    public static final short BACKUPS = 7;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

@@ -14,6 +14,8 @@ import static io.taffrail.protocol.access.WholeRequestRules.group;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.ApiCatalog;
+import io.taffrail.protocol.wire.ChangeApiKeyResponse;
+import io.taffrail.protocol.wire.ExportMetadataResponse;
 import io.taffrail.protocol.wire.FollowMetadataResponse;
 import io.taffrail.protocol.wire.KeyedWriteResponse;
 import java.util.HashMap;
@@ -196,6 +198,11 @@ final class ApiRules {
         rules.put(ApiCatalog.CHANGE_ACCESS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.APPEND_IF, ExtensionApiRules::appendIf);
         rules.put(ApiCatalog.STRAY_LOGS, ExtensionApiRules::strayLogs);
+        rules.put(
+                ApiCatalog.EXPORT_METADATA,
+                ExtensionApiRules.superUser(ExportMetadataResponse::error));
+        rules.put(
+                ApiCatalog.IMPORT_METADATA, ExtensionApiRules.superUser(ChangeApiKeyResponse::new));
         return Map.copyOf(rules.byKey);
     }
 

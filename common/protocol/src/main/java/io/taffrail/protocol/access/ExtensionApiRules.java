@@ -25,9 +25,11 @@ import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData.AlterUserScramCredentialsResult;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -150,6 +152,18 @@ final class ExtensionApiRules {
             }
         }
         return AuthorizationResult.ALLOWED;
+    }
+
+    /** A backup has all records and credentials, and a restore can create any credential. */
+    static ApiRule superUser(BiFunction<Short, String, ApiMessage> rejection) {
+        return context ->
+                context.access().isUnlimited()
+                        ? AuthorizationResult.ALLOWED
+                        : new AuthorizationResult.Rejected(
+                                rejection.apply(
+                                        Errors.CLUSTER_AUTHORIZATION_FAILED.code(),
+                                        "%s is not authorized to back up or restore the cluster: use one of its super.users"
+                                                .formatted(context.access().caller().principal())));
     }
 
     private static AuthorizationResult rejectAll(Set<String> users, String why) {

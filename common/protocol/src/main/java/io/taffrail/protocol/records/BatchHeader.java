@@ -167,6 +167,25 @@ public final class BatchHeader {
         updateCrc();
     }
 
+    /**
+     * Makes a committed batch independent of the log that it came from: it loses its producer, its
+     * transaction and its delete horizon. Its records and their timestamps are unchanged.
+     */
+    public void detach() {
+        if (hasProducerId() || hasDeleteHorizon()) {
+            attributes(attributes() & ~(TRANSACTIONAL_FLAG | DELETE_HORIZON_FLAG));
+            buffer.putLong(position + PRODUCER_ID_AT, NO_PRODUCER_ID);
+            buffer.putShort(position + PRODUCER_EPOCH_AT, NO_PRODUCER_EPOCH);
+            buffer.putInt(position + BASE_SEQUENCE_AT, NO_SEQUENCE);
+            updateCrc();
+        }
+    }
+
+    /** Whether compaction has rewritten the batch, so that replicas may differ in it. */
+    public boolean isCompacted() {
+        return recordCount() <= lastOffsetDelta() || hasDeleteHorizon();
+    }
+
     public boolean isControl() {
         return (attributes() & CONTROL_FLAG) != 0;
     }

@@ -61,6 +61,12 @@ public final class ApiCatalog {
     /** Derived API keys, group memberships, revocations and audit entries. */
     public static final short CHANGE_ACCESS = 20_013;
 
+    /** Returns the cluster metadata for a backup. */
+    public static final short EXPORT_METADATA = 20_014;
+
+    /** Adds metadata from a backup. */
+    public static final short IMPORT_METADATA = 20_015;
+
     /** Settles, describes, resets or redrives the records of a share group. */
     public static final short QUEUE_COMMAND = 20_020;
 
@@ -170,6 +176,18 @@ public final class ApiCatalog {
                 QueueCommandRequest.class,
                 QueueCommandResponse.class);
         add(apis, QUEUE_STATE, "QueueState", QueueStateRequest.class, QueueStateResponse.class);
+        add(
+                apis,
+                EXPORT_METADATA,
+                "ExportMetadata",
+                ExportMetadataRequest.class,
+                ExportMetadataResponse.class);
+        add(
+                apis,
+                IMPORT_METADATA,
+                "ImportMetadata",
+                ImportMetadataRequest.class,
+                ChangeApiKeyResponse.class);
         return Map.copyOf(apis);
     }
 

@@ -13,6 +13,7 @@ import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -69,7 +70,13 @@ public final class KeyedSender {
             RequestKey key,
             TopicImage topic,
             Supplier<CallResult<AtomicWrite>> validation) {
-        return send(call, () -> key.finish(call.caller(), topic), validation);
+        return send(
+                call,
+                () ->
+                        key.finish(
+                                call.caller(),
+                                BackupConfigs.idempotencyScope(topics.image(), topic)),
+                validation);
     }
 
     /** Writes a transaction, and waits for the commit. */
@@ -87,7 +94,9 @@ public final class KeyedSender {
                 .map(TopicRecord::topic)
                 .distinct()
                 .map(name ->
-                        image.topic(name) instanceof TopicImage topic ? topic.id().toString() : "")
+                        image.topic(name) instanceof TopicImage topic
+                                ? BackupConfigs.idempotencyScope(image, topic)
+                                : "")
                 .toList();
     }
 

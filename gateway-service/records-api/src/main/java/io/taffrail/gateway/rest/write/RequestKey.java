@@ -8,7 +8,6 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.kernel.metadata.RulesLevels;
-import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -142,8 +141,7 @@ public final class RequestKey {
      * Call once, after adding the body. The same text is a different key for a different or
      * recreated topic.
      */
-    Hashes finish(CallerAccess caller, TopicImage topic) {
-        String scope = topic.id().toString();
+    Hashes finish(CallerAccess caller, String scope) {
         KeyHash request = IdempotencyKey.hash(fingerprint);
         return new Hashes(
                 new IdempotencyKey(key(caller, scope, caller.scope()), request),

@@ -1,0 +1,421 @@
+package io.taffrail.backup;
+
+import io.taffrail.backup.Manifest.Range;
+import io.taffrail.backup.Manifest.Topic;
+import io.taffrail.backup.api.Router.Metadata;
+import io.taffrail.backup.run.BackupException;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.BackupConfigs;
+import io.taffrail.kernel.config.BrokerConfigs;
+import io.taffrail.kernel.config.ConfigKey;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.CanaryTopic;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.ImageCodec;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
+import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** Decides what a restore does, from the backup and the target's metadata. Pure. */
+public final class RestorePlan {
+
+    /** A new cluster may have these. */
+    private static final Set<String> OF_EVERY_CLUSTER =
+            Set.of(
+                    CoordinatedTopics.CONSUMER_OFFSETS,
+                    CoordinatedTopics.TRANSACTION_STATE,
+                    QueueStateTopic.NAME,
+                    CanaryTopic.NAME);
+
+    /** Settings that describe the original nodes, rather than the data. */
+    private static final Pattern OF_NODES =
+            Pattern.compile(
+                    ".*(replication\\.factor|min\\.isr|min\\.insync\\.replicas|throttled\\.\\w+)|rebalance\\.state|cluster\\.members|backup\\.last\\.ms|listener\\..*|ssl\\..*");
+
+    private static final int EVENTS_AT_ONCE = 2_000;
+    private static final int NAMES_LISTED_MAX = 5;
+
+    private final Manifest backup;
+    private final RestoreOptions options;
+    private final Metadata target;
+    private final MetadataImage source;
+    private final Map<String, String> clusterSettings = new TreeMap<>();
+    private final List<RestoredTopic> topics = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * @param name its name in the target
+     * @param isExpiring whether its retention would soon delete restored records
+     * @param isFinished whether an earlier attempt has restored it
+     */
+    public record RestoredTopic(
+            Topic source,
+            String name,
+            int replicas,
+            Map<String, String> settings,
+            boolean isExpiring,
+            boolean isFinished) {}
+
+    /**
+     * @param source the backup's metadata; empty for a single topic
+     */
+    RestorePlan(
+            Manifest backup,
+            MetadataImage source,
+            RestoreOptions options,
+            Metadata target,
+            long nowMs) {
+        this.backup = backup;
+        this.source = source;
+        this.options = options;
+        this.target = target;
+        short level = target.image().featureLevel(RulesLevels.FEATURE);
+        if (level < RulesLevels.BACKUPS) {
+            throw new BackupException(
+                    "A restore requires %s level %d, but the cluster is at level %d. Run `taffrail cluster finalize-upgrade`.",
+                    RulesLevels.FEATURE, RulesLevels.BACKUPS, level);
+        }
+        clusterSettings.putAll(source.configs(ConfigResource.ALL_BROKERS));
+        clusterSettings
+                .keySet()
+                .removeIf(name ->
+                        OF_NODES.matcher(name).matches()
+                                || target.image()
+                                        .configs(ConfigResource.ALL_BROKERS)
+                                        .containsKey(name));
+        notes.addAll(backup.warnings());
+        for (Topic topic : selected()) {
+            topics.add(
+                    plan(
+                            topic,
+                            Objects.requireNonNullElse(options.newName(), topic.name()),
+                            nowMs));
+        }
+        requireRoom();
+        noteAccess();
+    }
+
+    public Manifest backup() {
+        return backup;
+    }
+
+    public List<RestoredTopic> topics() {
+        return topics;
+    }
+
+    /** What the operator must know, as sentences. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    RestoreOptions options() {
+        return options;
+    }
+
+    Map<String, String> clusterSettings() {
+        return clusterSettings;
+    }
+
+    private List<Topic> selected() {
+        Set<String> names =
+                backup.topics().stream()
+                        .map(Topic::name)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        for (String name :
+                Stream.concat(Stream.ofNullable(options.topic()), options.excluded().stream())
+                        .toList()) {
+            if (!names.contains(name)
+                    && (name.equals(options.topic()) || target.image().topic(name) == null)) {
+                throw new BackupException(
+                        "Backup %s has no topic %s. Its topics are: %s.",
+                        backup.id(), name, listed(names));
+            }
+        }
+        if (Stream.of(options.topic(), options.newName())
+                .anyMatch(name ->
+                        name != null
+                                && (StateTopics.contains(name)
+                                        || OF_EVERY_CLUSTER.contains(name)))) {
+            throw new BackupException(
+                    "An internal topic cannot be restored alone. Restore the whole backup into an empty cluster.");
+        }
+        return backup.topics().stream()
+                .filter(each ->
+                        options.isWholeCluster()
+                                ? !options.excluded().contains(each.name())
+                                : each.name().equals(options.topic()))
+                .toList();
+    }
+
+    private RestoredTopic plan(Topic topic, String name, long nowMs) {
+        int replicas = replicas(topic);
+        Map<String, String> settings = new TreeMap<>(topic.settings());
+        settings.keySet()
+                .removeIf(key ->
+                        OF_NODES.matcher(key).matches() || BackupConfigs.NAMES.contains(key));
+        boolean isExpiring = false;
+        if (!StateTopics.contains(name)) {
+            keepInherited(topic, replicas, settings);
+            isExpiring = noteRetention(topic, name, nowMs);
+        }
+        if (options.isWholeCluster()) {
+            settings.put(
+                    BackupConfigs.ORIGINAL_TOPIC_ID,
+                    topic.settings()
+                            .getOrDefault(BackupConfigs.ORIGINAL_TOPIC_ID, topic.id().toString()));
+        }
+        settings.put(BackupConfigs.RESTORED_FROM, origin(topic));
+        settings.put(BackupConfigs.IN_PROGRESS, "true");
+        Map<String, String> existing = target.image().configs(ConfigResource.topic(name));
+        return new RestoredTopic(
+                topic,
+                name,
+                replicas,
+                settings,
+                isExpiring,
+                !existing.isEmpty() && !existing.containsKey(BackupConfigs.IN_PROGRESS));
+    }
+
+    private String origin(Topic topic) {
+        return backup.id() + "/" + topic.name();
+    }
+
+    /**
+     * As many as it had or the target's default, whichever is more, as far as the brokers allow.
+     */
+    private int replicas(Topic topic) {
+        long brokers =
+                target.image().nodes().stream()
+                        .filter(node ->
+                                node.role() == NodeRole.BROKER
+                                        && !RebalanceConfigs.isDecommissioned(
+                                                target.image(), node.id()))
+                        .count();
+        int usual =
+                StateTopics.contains(topic.name())
+                        ? 3
+                        : EffectiveConfigs.ofCluster(target.image())
+                                .brokerInt(BrokerConfigs.DEFAULT_REPLICATION_FACTOR);
+        return options.replicas() > 0
+                ? options.replicas()
+                : (int) Math.min(brokers, Math.max(topic.replicas(), usual));
+    }
+
+    /** A topic that inherited unlimited retention must not inherit seven days in the target. */
+    private void keepInherited(Topic topic, int replicas, Map<String, String> settings) {
+        backup.topicDefaults()
+                .forEach((name, value) -> {
+                    ConfigKey key = TopicConfigs.all().find(name);
+                    boolean isRestored =
+                            key != null
+                                    && key.brokerSynonyms().stream()
+                                            .anyMatch(each ->
+                                                    clusterSettings.containsKey(each.name()));
+                    if (key != null
+                            && !isRestored
+                            && !OF_NODES.matcher(name).matches()
+                            && !value.equals(target.topicDefaults().get(name))) {
+                        settings.putIfAbsent(name, value);
+                    }
+                });
+        int minimum = (int) Math.min(number(topic, TopicConfigs.MIN_INSYNC_REPLICAS), replicas);
+        if (topic.settings().containsKey(TopicConfigs.MIN_INSYNC_REPLICAS)
+                || minimum
+                        > Integer.parseInt(
+                                target.topicDefaults()
+                                        .getOrDefault(TopicConfigs.MIN_INSYNC_REPLICAS, "1")
+                                        .strip())) {
+            settings.put(TopicConfigs.MIN_INSYNC_REPLICAS, Integer.toString(minimum));
+        }
+    }
+
+    private String effective(Topic topic, String name) {
+        return topic.settings()
+                .getOrDefault(
+                        name,
+                        backup.topicDefaults()
+                                .getOrDefault(name, TopicConfigs.key(name).defaultValue()))
+                .strip();
+    }
+
+    private long number(Topic topic, String name) {
+        return Long.parseLong(effective(topic, name));
+    }
+
+    /** Returns whether retention would delete records of the topic before the pause ends. */
+    private boolean noteRetention(Topic topic, String name, long nowMs) {
+        long retentionMs = number(topic, TopicConfigs.RETENTION_MS);
+        long retentionBytes = number(topic, TopicConfigs.RETENTION_BYTES);
+        long oldestMs = topic.ranges().mapToLong(Range::oldestMs).min().orElse(Long.MAX_VALUE);
+        boolean isTooOld =
+                retentionMs >= 0 && nowMs + options.retentionPauseMs() - oldestMs > retentionMs;
+        boolean isTooLarge =
+                retentionBytes >= 0
+                        && topic.partitions().stream()
+                                .anyMatch(each ->
+                                        each.ranges().stream().mapToLong(Range::bytes).sum()
+                                                > retentionBytes);
+        if (!effective(topic, TopicConfigs.CLEANUP_POLICY).contains("delete")
+                || !(isTooOld || isTooLarge)) {
+            return false;
+        }
+        String setting = isTooOld ? TopicConfigs.RETENTION_MS : TopicConfigs.RETENTION_BYTES;
+        notes.add(
+                "Once its retention resumes, topic %s loses the records beyond its %s of %d%s. To keep them, run `taffrail topic alter %s --set %s=-1`."
+                        .formatted(
+                                name,
+                                setting,
+                                isTooOld ? retentionMs : retentionBytes,
+                                isTooOld
+                                        ? "; the oldest is from " + Instant.ofEpochMilli(oldestMs)
+                                        : "",
+                                name,
+                                setting));
+        return true;
+    }
+
+    /** Only what an earlier attempt of this restore has created may exist. */
+    private void requireRoom() {
+        Map<String, RestoredTopic> byName =
+                topics.stream().collect(Collectors.toMap(RestoredTopic::name, each -> each));
+        List<String> others = new ArrayList<>();
+        for (TopicImage existing : target.image().topics()) {
+            RestoredTopic planned = byName.get(existing.name());
+            if (planned == null
+                    ? options.isWholeCluster()
+                            && !OF_EVERY_CLUSTER.contains(existing.name())
+                            && !options.excluded().contains(existing.name())
+                    : !isOurs(target.image(), planned)) {
+                others.add(existing.name());
+            }
+        }
+        if (!others.isEmpty()) {
+            throw options.isWholeCluster()
+                    ? new BackupException(
+                            "The cluster is not empty: it has the topics %s. Restore into a new cluster while no clients are connected, or restore one topic with --topic.",
+                            listed(others))
+                    : new BackupException(
+                            "Topic %s exists. Delete it, or choose another name with --as.",
+                            others.getFirst());
+        }
+    }
+
+    boolean isOurs(MetadataImage image, RestoredTopic topic) {
+        return origin(topic.source())
+                .equals(
+                        image.configs(ConfigResource.topic(topic.name()))
+                                .get(BackupConfigs.RESTORED_FROM));
+    }
+
+    private void noteAccess() {
+        List<String> fewer =
+                topics.stream()
+                        .filter(each -> each.replicas() < each.source().replicas())
+                        .map(RestoredTopic::name)
+                        .toList();
+        if (!fewer.isEmpty()) {
+            notes.add("These topics get fewer replicas than they had: " + listed(fewer) + ".");
+        }
+        List<String> kept =
+                source.access().users().stream()
+                        .filter(user -> !target.image().access().credentials(user).isEmpty())
+                        .toList();
+        if (!kept.isEmpty()) {
+            notes.add(
+                    "These users exist, and keep their passwords. API keys that were created with another password are not restored: "
+                            + listed(kept)
+                            + ".");
+        }
+        List<String> webhooks = webhooks().map(Webhook.Id::toString).toList();
+        if (!webhooks.isEmpty()) {
+            notes.add(
+                    "These webhooks are paused until you run `taffrail webhook resume`: "
+                            + listed(webhooks)
+                            + ".");
+        }
+        boolean hasSchemas =
+                backup.topics().stream().anyMatch(each -> each.name().equals(StateTopics.SCHEMAS));
+        if (!options.isWholeCluster()
+                && hasSchemas
+                && !backup.clusterId().equals(target.image().clusterId())) {
+            notes.add(
+                    "The backup is of another cluster, and its schemas are not restored. Records with a schema id are decoded with this cluster's schema of that id.");
+        }
+    }
+
+    /** A webhook refers to its topic by name, so the target's would send the restored records. */
+    private Stream<Webhook.Id> webhooks() {
+        return Stream.concat(
+                        source.access().webhooks().keySet().stream(),
+                        target.image().access().webhooks().keySet().stream()
+                                .filter(id ->
+                                        topics.stream()
+                                                .anyMatch(
+                                                        topic -> topic.name().equals(id.topic()))))
+                .distinct();
+    }
+
+    /**
+     * The metadata to import, in commands of limited size. Webhooks and credentials come last, when
+     * the pauses and ACLs are in place, and together, because keys depend on passwords.
+     */
+    List<List<MetadataEvent>> imports() {
+        List<MetadataEvent> first = new ArrayList<>();
+        List<MetadataEvent> last = new ArrayList<>();
+        Set<ConfigResource> paused =
+                webhooks()
+                        .map(id -> ConfigResource.group(id.group()))
+                        .collect(Collectors.toCollection(TreeSet::new));
+        for (MetadataEvent event : ImageCodec.eventsOf(source)) {
+            switch (event) {
+                case ConfigChanged setting
+                        when setting.resource().type() == ConfigResource.Type.GROUP -> {
+                    if (!paused.contains(setting.resource())
+                            || !setting.key().equals(ShareConfigs.PAUSED)) {
+                        first.add(event);
+                    }
+                }
+                case AclAdded _, QuotaChanged _ -> first.add(event);
+                case AccessEvent _ -> last.add(event);
+                default -> {}
+            }
+        }
+        paused.forEach(group -> first.add(new ConfigChanged(group, ShareConfigs.PAUSED, "true")));
+        return Stream.concat(
+                        first.stream().gather(Gatherers.windowFixed(EVENTS_AT_ONCE)),
+                        Stream.of(last))
+                .filter(events -> !events.isEmpty())
+                .toList();
+    }
+
+    private static String listed(Collection<String> names) {
+        int more = names.size() - NAMES_LISTED_MAX;
+        return names.stream().limit(NAMES_LISTED_MAX).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+}

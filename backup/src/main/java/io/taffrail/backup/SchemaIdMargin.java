@@ -1,0 +1,67 @@
+package io.taffrail.backup;
+
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
+import io.taffrail.schema.RegistryEntry.IdsReserved;
+import io.taffrail.schema.RegistryEntryCodec;
+import io.taffrail.schema.RegistryEntryCodec.UnreadableEntry;
+import io.taffrail.schema.RegistryImage;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The original cluster may have registered schemas after the backup. Clients and exported records
+ * can still have their ids, so the restored registry skips some.
+ */
+final class SchemaIdMargin {
+
+    static final int IDS = 10_000;
+
+    private RegistryImage registry = RegistryImage.EMPTY;
+
+    private SchemaIdMargin() {}
+
+    /** A batch that follows the restored schemas, and reserves the ids. */
+    static ByteBuffer after(Manifest.Partition schemas, Repository repository, long nowMs) {
+        var margin = new SchemaIdMargin();
+        var header = new BatchHeader();
+        for (Manifest.Range range : schemas.ranges()) {
+            ByteBuffer batches = repository.read(range);
+            for (int at = 0; header.wrapIfComplete(batches, at); at += header.sizeInBytes()) {
+                LatestValues.forEachRecord(batches, header, margin::apply);
+            }
+        }
+        Map<String, Integer> lastIds = new TreeMap<>(margin.registry.lastIds());
+        lastIds.replaceAll((_, id) -> id > Integer.MAX_VALUE - 2 * IDS ? id : id + IDS);
+        RegistryEntryCodec.Stored stored = RegistryEntryCodec.write(new IdsReserved(lastIds));
+        var writer = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
+        writer.append(nowMs, stored.key(), stored.value(), List.of());
+        ByteBuffer batch = writer.build();
+        header.wrap(batch, 0).baseOffset(schemas.endOffset());
+        return batch;
+    }
+
+    private void apply(BatchReader record) {
+        ByteBuffer key = record.key();
+        ByteBuffer value = record.value();
+        try {
+            registry =
+                    registry.evolve(
+                            RegistryEntryCodec.read(
+                                    key == null ? new byte[0] : bytes(key),
+                                    value == null ? null : bytes(value)));
+        } catch (UnreadableEntry e) {
+            // The registry skips it too.
+        }
+    }
+
+    private static byte[] bytes(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
+    }
+}

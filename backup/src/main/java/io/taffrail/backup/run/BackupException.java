@@ -1,0 +1,10 @@
+package io.taffrail.backup.run;
+
+/** A backup or restore has failed. The message is for the user, and has no credentials. */
+public final class BackupException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public BackupException(String format, Object... values) {
+        super(format.formatted(values));
+    }
+}

@@ -1,0 +1,26 @@
+package io.taffrail.backup.run;
+
+/**
+ * The limits of one run.
+ *
+ * @param workers how many partitions are copied at once
+ * @param objectBytes the size at which an object is complete; each worker buffers one
+ * @param timeoutMs how long a request to the cluster is retried
+ * @param transactionTimeoutMs how long a backup waits for an open transaction
+ * @param checkpointMs how often a backup saves its progress
+ * @param bytesPerSecond the rate at which records are copied, or 0 for no limit
+ */
+public record Limits(
+        int workers,
+        int objectBytes,
+        long timeoutMs,
+        long transactionTimeoutMs,
+        long checkpointMs,
+        long bytesPerSecond) {
+
+    /** A transaction can stay open for 15 minutes by default. */
+    public static Limits of(int workers, long timeoutMs, long bytesPerSecond) {
+        return new Limits(
+                workers, 8 << 20, timeoutMs, timeoutMs + 15 * 60_000, 30_000, bytesPerSecond);
+    }
+}

@@ -1,0 +1,29 @@
+package io.taffrail.protocol.wire;
+
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/**
+ * The tagged field of a Produce request whose batches keep their offsets. Only a topic that is
+ * being restored accepts it. The response's base offset is the log end offset after the write.
+ */
+public final class RestoredRecords {
+
+    private static final int TAG = 10_000;
+
+    private RestoredRecords() {}
+
+    public static ProduceRequestData in(ProduceRequestData request) {
+        request.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[0]));
+        return request;
+    }
+
+    public static boolean areIn(ProduceRequestData request) {
+        for (RawTaggedField field : request.unknownTaggedFields()) {
+            if (field.tag() == TAG) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,103 @@
+package io.taffrail.simulation.backup;
+
+import io.taffrail.backup.store.ObjectStore;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A view of a bucket whose calls are slow, fail, lose their response, or take effect late. */
+final class FaultyStore implements ObjectStore {
+
+    private final SortedMap<String, byte[]> objects;
+    private final Site site;
+    private final Random random;
+    private final Runnable beforeCall;
+    private final Runnable afterChange;
+
+    /**
+     * @param beforeCall can crash the caller
+     */
+    FaultyStore(
+            SortedMap<String, byte[]> objects,
+            Site site,
+            Random random,
+            Runnable beforeCall,
+            Runnable afterChange) {
+        this.objects = objects;
+        this.site = site;
+        this.random = random;
+        this.beforeCall = beforeCall;
+        this.afterChange = afterChange;
+    }
+
+    @Override
+    public void put(String key, byte[] bytes, int length) throws IOException {
+        byte[] copy = Arrays.copyOf(bytes, length);
+        change(() -> objects.put(key, copy));
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+        change(() -> objects.remove(key));
+    }
+
+    private void change(Runnable effect) throws IOException {
+        Runnable checked =
+                () -> {
+                    effect.run();
+                    afterChange.run();
+                };
+        begin();
+        if (fails()) {
+            site.world.scheduler().after(random.nextInt(200) * Site.MS, checked);
+            throw new IOException("the request timed out");
+        }
+        checked.run();
+        if (fails()) {
+            throw new IOException("the response was lost");
+        }
+    }
+
+    @Override
+    public byte @Nullable [] get(String key) throws IOException {
+        begin();
+        byte[] bytes = objects.get(key);
+        return bytes == null ? null : bytes.clone();
+    }
+
+    /** Like a paged listing, it reads two parts at different times. */
+    @Override
+    public SortedMap<String, Long> list(String prefix) throws IOException {
+        SortedMap<String, Long> sizes = new TreeMap<>();
+        String end = prefix + Character.MAX_VALUE;
+        List<String> keys = List.copyOf(objects.subMap(prefix, end).keySet());
+        String middle = keys.isEmpty() ? prefix : keys.get(random.nextInt(keys.size()));
+        begin();
+        objects.subMap(prefix, middle).forEach((key, bytes) -> sizes.put(key, (long) bytes.length));
+        begin();
+        objects.subMap(middle, end).forEach((key, bytes) -> sizes.put(key, (long) bytes.length));
+        return sizes;
+    }
+
+    private void begin() throws IOException {
+        beforeCall.run();
+        site.sleeper.sleep(
+                1 + random.nextInt(site.hasFaults() && random.nextInt(15) == 0 ? 1_000 : 4));
+        if (fails()) {
+            throw new IOException("status 503");
+        }
+    }
+
+    private boolean fails() {
+        return site.hasFaults() && random.nextInt(25) == 0;
+    }
+
+    @Override
+    public String url() {
+        return "the simulated bucket";
+    }
+}
