@@ -63,6 +63,8 @@ services:
   # Authenticates as the first user. In production, create a dedicated user (docs/guides/kafka-connect.md).
   connect: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
 
+  backup: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
+
   # Scrapes metrics as the first user. In production, create a user with only DESCRIBE permission on the cluster.
   prometheus:
     <<: *secured

@@ -7,6 +7,7 @@
 #
 #   docker compose --profile observability up -d     adds Prometheus (localhost:9090) and Grafana (localhost:3000)
 #   docker compose --profile connect up -d           adds a Kafka Connect worker (localhost:8083), after ./taffrail build connect
+#   docker compose --profile backup up -d            backs up the cluster every hour (docs/guides/backup.md)
 #
 # Each broker and gateway has two Kafka listeners. KAFKA is for containers in this network, which can resolve broker-1.
 # HOST is for clients on your machine, and advertises localhost with the published port. A client gets the addresses of the listener that it uses.
@@ -134,6 +135,24 @@ services:
     volumes: ["${CONNECT_PLUGINS:-./data/plugins}:/plugins:ro"]
     ports: ["${TAFFRAIL_BIND:-127.0.0.1}:8083:8083"]
 
+  # The default target is a volume on this machine, which does not survive the machine's loss.
+  backup:
+    <<: *service
+    profiles: [backup]
+    image: ${TAFFRAIL_IMAGES:-taffrail}-gateway:${TAFFRAIL_VERSION:-local}
+    depends_on:
+      broker-1: {condition: service_healthy}
+    command: [backup, create, "${BACKUP_TARGET:-file:///var/lib/taffrail/backups}", --every, "${BACKUP_EVERY:-1h}", --keep, "${BACKUP_KEEP:-7d}"]
+    healthcheck: {disable: true}
+    environment:
+      TAFFRAIL_BROKERS: broker-1:9092,broker-2:9092,broker-3:9092
+      TAFFRAIL_BACKUP_KEY: ${TAFFRAIL_BACKUP_KEY:-}
+      AWS_ACCESS_KEY_ID: ${AWS_ACCESS_KEY_ID:-}
+      AWS_SECRET_ACCESS_KEY: ${AWS_SECRET_ACCESS_KEY:-}
+      AWS_REGION: ${AWS_REGION:-}
+      AWS_ENDPOINT_URL: ${AWS_ENDPOINT_URL:-}
+    volumes: ["backups:/var/lib/taffrail"]
+
   prometheus:
     <<: *service
     profiles: [observability]
@@ -168,5 +187,6 @@ volumes:
   broker-1:
   broker-2:
   broker-3:
+  backups:
   prometheus:
   grafana:

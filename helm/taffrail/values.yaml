@@ -101,6 +101,27 @@ connect:
   podAnnotations: {}
   env: []
 
+# A CronJob that runs `taffrail backup create` (docs/guides/backup.md).
+backup:
+  enabled: false
+  schedule: "0 * * * *"
+  # s3://BUCKET/PREFIX, or file:///backups with a volume.
+  target: ""
+  keep: 7d
+  # Additional options, such as [--s3-endpoint, "https://s3.example.com"].
+  options: []
+  # A secret whose keys become variables: TAFFRAIL_BACKUP_KEY, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION.
+  secretName: ""
+  # With security.enabled: a secret with the keys username and password of a super user.
+  userSecretName: ""
+  # A Kubernetes volume that is mounted at /backups, such as {persistentVolumeClaim: {claimName: backups}}.
+  volume: {}
+  resources:
+    requests: {cpu: 250m, memory: 512Mi}
+    limits: {memory: 512Mi}
+  nodeSelector: {}
+  tolerations: []
+
 # Whether pods of the same role run on different nodes: soft (preferred), hard (required) or none. Pods are always spread across zones if possible.
 antiAffinity: soft
 

@@ -35,6 +35,10 @@ spec:
     - from:
         - podSelector:
             matchLabels: {{- include "taffrail.selector" (list $ "test") | nindent 14 }}
+{{- if $.Values.backup.enabled }}
+        - podSelector:
+            matchLabels: {{- include "taffrail.selector" (list $ "backup") | nindent 14 }}
+{{- end }}
       ports: [{port: kafka}]
 {{- /* An empty `from` would allow all sources. */}}
 {{- with $.Values.networkPolicy.clients }}

@@ -113,3 +113,11 @@ groups:
         annotations:
           summary: "{{ $labels.service }} {{ $labels.instance }} is {{ $value }} metadata changes behind"
           description: "It is using stale metadata, because it cannot reach a controller or is too slow."
+
+      - alert: TaffrailBackupOverdue
+        expr: time() - max by (cluster, namespace, release) (taffrail_backup_last_success_timestamp_seconds) > max by (cluster, namespace, release) (taffrail_backup_max_age_seconds)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last successful backup is older than backup.max.age.ms"
+          description: "Records written since then cannot be restored. Check the output of taffrail backup create (docs/guides/backup.md)."

@@ -477,3 +477,21 @@ tests:
       - expr: ALERTS{alertname="TaffrailNodeMissing"}
         eval_time: 25m
         exp_samples: *missing
+
+  - name: a backup is overdue only in a cluster whose backups have stopped
+    interval: 1m
+    input_series:
+      - {series: 'taffrail_backup_last_success_timestamp_seconds{cluster="stopped"}', values: "60x30"}
+      - {series: 'taffrail_backup_last_success_timestamp_seconds{cluster="working"}', values: "0+60x30"}
+      - {series: 'taffrail_backup_max_age_seconds{cluster="stopped"}', values: "600x30"}
+      - {series: 'taffrail_backup_max_age_seconds{cluster="working"}', values: "600x30"}
+      - {series: 'taffrail_backup_max_age_seconds{cluster="without"}', values: "600x30"}
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 10m
+        exp_samples: []
+      - expr: ALERTS
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailBackupOverdue", alertstate="firing", severity="warning", cluster="stopped"}'
+            value: 1

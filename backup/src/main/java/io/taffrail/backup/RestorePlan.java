@@ -286,7 +286,7 @@ public final class RestorePlan {
         }
         String setting = isTooOld ? TopicConfigs.RETENTION_MS : TopicConfigs.RETENTION_BYTES;
         notes.add(
-                "Once its retention resumes, topic %s loses the records beyond its %s of %d%s. To keep them, run `taffrail topic alter %s --set %s=-1`."
+                "Once its retention resumes, topic %s loses the records beyond its %s of %d%s. To keep them, run `taffrail topic alter %s -c %s=-1`."
                         .formatted(
                                 name,
                                 setting,
@@ -317,7 +317,7 @@ public final class RestorePlan {
         if (!others.isEmpty()) {
             throw options.isWholeCluster()
                     ? new BackupException(
-                            "The cluster is not empty: it has the topics %s. Restore into a new cluster while no clients are connected, or restore one topic with --topic.",
+                            "The cluster is not empty: it has the topics %s. Restore into a new cluster while no clients are connected, keep those topics with --exclude, or restore one topic with --topic.",
                             listed(others))
                     : new BackupException(
                             "Topic %s exists. Delete it, or choose another name with --as.",
@@ -354,7 +354,7 @@ public final class RestorePlan {
         List<String> webhooks = webhooks().map(Webhook.Id::toString).toList();
         if (!webhooks.isEmpty()) {
             notes.add(
-                    "These webhooks are paused until you run `taffrail webhook resume`: "
+                    "These webhooks are paused until you run `taffrail queue resume TOPIC webhook:TOPIC:NAME`: "
                             + listed(webhooks)
                             + ".");
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One recorded load, under which faults are injected one after the other. The cluster recovers from
@@ -23,6 +24,7 @@ final class FaultLoad {
     private final String name;
     private final Disks disks;
     private final RecordedLoad load;
+    private final @Nullable Backups backups;
     private final long seed;
     private final int first;
     private final AcknowledgedTopics createdTopics;
@@ -39,6 +41,7 @@ final class FaultLoad {
             String name,
             Disks disks,
             RecordedLoad.Options options,
+            @Nullable Backups backups,
             int first,
             long seed)
             throws IOException, InterruptedException {
@@ -46,6 +49,7 @@ final class FaultLoad {
         this.cluster = cluster;
         this.name = name;
         this.disks = disks;
+        this.backups = backups;
         this.seed = seed;
         this.first = first;
         this.load = new RecordedLoad(cluster, topic, options);
@@ -76,6 +80,10 @@ final class FaultLoad {
                 round(each, first + rounds.size(), seconds / schedule.size());
             }
             load.stopAndCheck(outages, lastingAlerts());
+            if (backups != null && load.result().isClean()) {
+                checkExits(false);
+                backups.restoreAndCheck(load.topic(), load.result());
+            }
         } catch (IOException | IllegalStateException | KafkaException e) {
             changes.abandon();
             load.result()
@@ -120,6 +128,9 @@ final class FaultLoad {
         if (fault.isMoving()) {
             changes.begin();
         }
+        if (backups != null) {
+            backups.begin();
+        }
         fault.inject().run(context);
         checkExits(fault.has(Trait.MAY_EXIT));
         for (Node each : cluster.nodes()) {
@@ -130,6 +141,9 @@ final class FaultLoad {
         }
         cluster.awaitHealthy();
         createdTopics.requireKept();
+        if (backups != null) {
+            backups.await();
+        }
         System.err.printf(
                 "%s, %s: healthy after %d ms%n",
                 name, rounds.getLast(), (System.nanoTime() - fromNs) / 1_000_000);

@@ -42,6 +42,7 @@ public final class FaultRunner {
     private final long seed;
     private final RecordedLoad.Options workload;
     private final String fileSystem;
+    private final String backupTarget;
     private final @Nullable Path keyStore;
     private @Nullable FaultCluster current;
     private FaultCluster.@Nullable Shape currentShape;
@@ -61,6 +62,7 @@ public final class FaultRunner {
                 new RecordedLoad.Options(
                         features, options.count("rate", features.isEmpty() ? LOG_RATE : RATE));
         this.fileSystem = Disks.requireSupported(options.text("file-system", "ext4"));
+        this.backupTarget = options.text("backup", "");
         String tls = options.text("tls", "off");
         this.keyStore =
                 switch (tls) {
@@ -88,7 +90,8 @@ public final class FaultRunner {
                         "workload",
                         "rate",
                         "tls",
-                        "file-system");
+                        "file-system",
+                        "backup");
         var runner = new FaultRunner(options);
         String mix = options.text("mix", "");
         List<Fault> mixed = runner.select(mix);
@@ -168,8 +171,12 @@ public final class FaultRunner {
                                 schedule.stream().anyMatch(each -> each.has(Trait.ADDS_BROKER))));
         Load load;
         try (var disks = new Disks(cluster, fileSystem)) {
+            var backups =
+                    backupTarget.isEmpty()
+                            ? null
+                            : new Backups(cluster, home, backupTarget, keyStore);
             load =
-                    new FaultLoad(cluster, name, disks, workload, first, seed)
+                    new FaultLoad(cluster, name, disks, workload, backups, first, seed)
                             .run(schedule, seconds);
         } catch (IllegalStateException | IOException | KafkaException e) {
             System.err.println(name + ", " + e.getMessage());

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The settings that a fault run adds to those of {@code taffrail cluster up}. */
 final class NodeSettings {
@@ -46,6 +47,14 @@ final class NodeSettings {
                 Map.entry("TAFFRAIL_ALERTS_DELAY", "1s"),
                 Map.entry("TAFFRAIL_ALERTS_LAG", "*=5s"),
                 Map.entry("TAFFRAIL_GATEWAY_WEBHOOKTARGETS", webhookUrl.toString()));
+    }
+
+    /** The properties of a Kafka client in another process. */
+    static String ofClient(@Nullable Path keyStore) {
+        return keyStore == null
+                ? ""
+                : "security.protocol=SSL\nssl.truststore.type=PKCS12\nssl.truststore.location=%s\nssl.truststore.password=%s\n"
+                        .formatted(keyStore, PASSWORD);
     }
 
     static void enableTls(Node node, Path keyStore) throws IOException {

@@ -90,11 +90,12 @@ final class RecordedTopic {
      */
     void checkReadable(CheckResult result) {
         long startNs = System.nanoTime();
-        Checker.checkReadable(
-                history,
-                startNs,
-                read(ClientHistory.STORED, "read_uncommitted", endOffsets()),
-                result);
+        Checker.checkReadable(history, startNs, readStored(), result);
+    }
+
+    /** All records, including those of open and aborted transactions. */
+    List<ReadRecord> readStored() {
+        return read(ClientHistory.STORED, "read_uncommitted", endOffsets());
     }
 
     boolean hasDeletedRecords() {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.standalone.FreePorts;
 import io.taffrail.standalone.FullMemory;
 import io.taffrail.standalone.NodeProcess;
+import io.taffrail.standalone.TaffrailCommand;
 import io.taffrail.standalone.cluster.LocalCluster;
 import io.taffrail.standalone.faults.EndedThreads;
 import io.taffrail.standalone.faults.SmallDisk;
@@ -327,7 +328,14 @@ class AlertConditionsTest {
 
     @Test
     @Order(10)
-    void aStrayDirectoryAndFailingCompaction() throws Exception {
+    void aStrayDirectoryAFailingBackupAndFailingCompaction() throws Exception {
+        TaffrailCommand.run(
+                "backup",
+                "create",
+                directory.resolve("unmounted/backups").toString(),
+                "-b",
+                cluster.bootstrapServers());
+        awaitActive("BackupOverdue");
         Files.createDirectory(first.path().resolve("copied-0"));
         cluster.start(
                 "broker-1",

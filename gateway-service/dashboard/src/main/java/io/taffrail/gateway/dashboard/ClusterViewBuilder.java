@@ -137,6 +137,7 @@ record ClusterViewBuilder(
                                         this::sizeBytes));
         Collection<GroupEntry> entries = groups == null ? List.of() : groups.groups().values();
         List<Finding> more = new ArrayList<>(transactions);
+        more.addAll(BackupFindings.of(tally.image(), isVisible, nowMs));
         others.present().forEach(alert -> more.add(Finding.of(alert)));
         entries.forEach(group ->
                 ClusterAlerts.lag(group, thresholds).map(Finding::of).ifPresent(more::add));
