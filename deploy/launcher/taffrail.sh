@@ -96,6 +96,11 @@ is_node() {
     'controller list' | 'controller add' | 'controller remove' | 'controller replace') return 1 ;;
     'broker list' | 'broker drain' | 'broker decommission' | 'broker --help' | 'broker -h' | 'broker help') return 1 ;;
   esac
+  # A connection option can precede the subcommand.
+  case ${1:-} in
+    broker | controller)
+      case ${2:-}= in -b=* | --brokers=* | --http=* | --format=* | --profile=* | --command-config=*) return 1 ;; esac ;;
+  esac
   case ${1:-} in
     up | controller | gateway | broker) return 0 ;;
     *) return 1 ;;

@@ -4,6 +4,7 @@ import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.access.AclPreset;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
@@ -103,8 +104,6 @@ final class AclCommand {
                         "Only clients from this IP address or range, such as"
                                 + " 10.0.0.0/8 (default: any host).")
         private String host = "*";
-
-        @Mixin private DryRunOptions planned = new DryRunOptions();
 
         @Option(
                 names = "--deny",
@@ -246,7 +245,11 @@ final class AclCommand {
                 "  operator  (can describe everything, but cannot read records)"
             },
             mixinStandardHelpOptions = true)
-    int add(@Mixin TargetCluster on, @Mixin Output as, @Mixin AclArguments arguments)
+    int add(
+            @Mixin TargetCluster on,
+            @Mixin Output as,
+            @Mixin AclArguments arguments,
+            @Mixin DryRunOptions planned)
             throws ExecutionException, InterruptedException {
         List<AclBinding> bindings = arguments.bindings();
         bindings.forEach(AclChecks::requireEffective);
@@ -254,16 +257,16 @@ final class AclCommand {
             AclChecks.requireNoLockout(bindings, AclPermissionType.DENY);
         }
         try (Admin admin = on.admin()) {
-            if (arguments.planned.isDryRun()) {
+            if (planned.isDryRun()) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
                 // This fails if the cluster has no authorizer.
                 found(admin, List.of());
             }
-            if (arguments.planned.confirm(Plan.of("add_acls", "acls", bindings))) {
+            if (planned.confirm(Plan.of("add_acls", "acls", bindings))) {
                 Futures.forEach(bindings, admin.createAcls(bindings).values()::get, _ -> {});
             }
         }
-        print(as, bindings, arguments.planned);
+        print(as, bindings, planned);
         return 0;
     }
 
@@ -271,7 +274,11 @@ final class AclCommand {
             name = "remove",
             description = "Remove ACLs. Use the same arguments as for `acl add`.",
             mixinStandardHelpOptions = true)
-    int remove(@Mixin TargetCluster on, @Mixin Output as, @Mixin AclArguments arguments)
+    int remove(
+            @Mixin TargetCluster on,
+            @Mixin Output as,
+            @Mixin AclArguments arguments,
+            @Mixin DeletionOptions planned)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             List<AclBindingFilter> filters =
@@ -285,10 +292,10 @@ final class AclCommand {
             if (!arguments.isForced) {
                 AclChecks.requireNoLockout(removed, AclPermissionType.ALLOW);
             }
-            if (arguments.planned.isDryRun()) {
+            if (planned.isDryRun()) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
             }
-            boolean isApplied = arguments.planned.confirm(Plan.of("delete_acls", "acls", removed));
+            boolean isApplied = planned.confirm(Plan.of("delete_acls", "acls", removed));
             print(
                     as,
                     isApplied
@@ -296,7 +303,7 @@ final class AclCommand {
                                     .all()
                                     .get()
                             : removed,
-                    arguments.planned);
+                    planned);
         }
         return 0;
     }

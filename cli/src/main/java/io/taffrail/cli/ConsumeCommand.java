@@ -59,7 +59,7 @@ final class ConsumeCommand implements Callable<Integer> {
     private @Nullable Integer partition;
 
     @Option(
-            names = {"-o", "--offset"},
+            names = {"-o", "--from", "--offset"},
             paramLabel = "start|end|N|+N|-N|@TIME|10m|TOKEN",
             description = "The start position (default: end, or start with --search or --to).")
     private @Nullable String offset;
@@ -85,7 +85,7 @@ final class ConsumeCommand implements Callable<Integer> {
             paramLabel = "GROUP",
             description =
                     "Consume as a member of this group, starting at its committed"
-                            + " offsets and committing progress. --offset (start or end) applies"
+                            + " offsets and committing progress. --from (start or end) applies"
                             + " to partitions without a committed offset.")
     private @Nullable String group;
 
@@ -130,7 +130,9 @@ final class ConsumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!isAsStored) {
-            shown = new SchemaDecoder(new ClusterSchemas(cluster), !output.isJson());
+            shown =
+                    new SchemaDecoder(
+                            new ClusterSchemas(cluster), !output.isJson(), output.isForTerminal());
         }
         var format = new RecordFormat(pattern);
         translateOffset();
@@ -233,7 +235,14 @@ final class ConsumeCommand implements Callable<Integer> {
         } else {
             consumer.subscribe(List.of(topic), loop);
         }
-        loop.run(ends, count);
+        String hint =
+                offset == null && group == null
+                        ? " To read existing records, add --from start."
+                        : "";
+        loop.run(
+                ends,
+                count,
+                "Waiting for new records in " + topic + ". Press Ctrl-C to stop." + hint);
     }
 
     private Properties properties() {

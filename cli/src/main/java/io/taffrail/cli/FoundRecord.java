@@ -1,10 +1,16 @@
 package io.taffrail.cli;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -14,6 +20,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,45 +49,116 @@ final class FoundRecord {
                 Optional.empty());
     }
 
+    /** Serializes a key or a value that a gateway has decoded with a schema. */
+    interface Serializer {
+        byte[] serialize(boolean isKey, byte[] json);
+    }
+
     /**
-     * Reads a line of {@code consume --stored --format json}.
+     * Reads a line of {@code consume --stored --format json}, or a record or a page of the HTTP
+     * API.
      *
      * @param partition overrides the record's own
-     * @throws IllegalArgumentException if the line does not determine the record's bytes
+     * @throws IllegalArgumentException if the line does not determine the bytes of its records
      */
-    static ProducerRecord<byte[], byte[]> toProduce(
-            byte[] line, String topic, @Nullable Integer partition) {
+    static List<ProducerRecord<byte[], byte[]>> toProduce(
+            byte[] line, String topic, @Nullable Integer partition, Serializer serializer) {
         JsonNode json = JsonMapper.shared().readTree(line);
+        if (!json.has("value") && json.path("records").isArray()) {
+            return children(child(line, "records")).values().stream()
+                    .flatMap(each -> toProduce(each, topic, partition, serializer).stream())
+                    .toList();
+        }
         if (!json.has("value")) {
             throw new IllegalArgumentException(
                     "it has no field value. Use \"value\":null for a tombstone");
         }
-        if (json.path("decoded").asBoolean(false)
-                || isDecoded(json, "key")
-                || isDecoded(json, "value")) {
+        if (json.path("decoded").asBoolean(false)) {
             throw new IllegalArgumentException(
                     "it was decoded with a schema. Export the records with `consume --stored`");
         }
         JsonNode time = json.path("timestamp");
         long timestampMs =
                 time.isString()
-                        ? Instant.parse(time.asString()).toEpochMilli()
+                        ? OffsetDateTime.parse(time.asString()).toInstant().toEpochMilli()
                         : json.hasNonNull("timestamp")
                                 ? time.longValue()
                                 : ConsumerRecord.NO_TIMESTAMP;
-        return new ProducerRecord<>(
-                topic,
-                partition == null && json.hasNonNull("partition")
-                        ? Integer.valueOf(json.path("partition").intValue())
-                        : partition,
-                timestampMs < 0 ? null : timestampMs,
-                bytes(json.path("key")),
-                bytes(json.path("value")),
-                headers(json));
+        return List.of(
+                new ProducerRecord<>(
+                        topic,
+                        partition == null && json.hasNonNull("partition")
+                                ? Integer.valueOf(json.path("partition").intValue())
+                                : partition,
+                        timestampMs < 0 ? null : timestampMs,
+                        data(line, json, "key", serializer),
+                        data(line, json, "value", serializer),
+                        headers(json)));
+    }
+
+    /**
+     * As in the HTTP API's {@code mode=record}, a JSON value is stored exactly as it is written.
+     */
+    private static byte @Nullable [] data(
+            byte[] line, JsonNode record, String field, Serializer serializer) {
+        JsonNode data = record.path(field);
+        if (data.isNull() || data.isMissingNode()) {
+            return null;
+        }
+        if (isDecoded(record, field)) {
+            return serializer.serialize(field.equals("key"), child(line, field));
+        }
+        String format = record.path(field + "_format").asString("auto");
+        return switch (format) {
+            case "auto" -> data.isString() || isBase64(data) ? bytes(data) : child(line, field);
+            case "json" -> child(line, field);
+            case "string" -> data.isString() ? bytes(data) : child(line, field);
+            case "base64", "binary" ->
+                    isBase64(data) ? bytes(data) : Base64.getDecoder().decode(data.stringValue());
+            case "int" ->
+                    ByteBuffer.allocate(Integer.BYTES)
+                            .putInt(Integer.parseInt(data.asString()))
+                            .array();
+            case "long" ->
+                    ByteBuffer.allocate(Long.BYTES)
+                            .putLong(Long.parseLong(data.asString()))
+                            .array();
+            default ->
+                    throw new IllegalArgumentException(
+                            "%s_format is %s. Use auto, json, string, base64, int or long"
+                                    .formatted(field, format));
+        };
+    }
+
+    private static byte[] child(byte[] object, String field) {
+        return Objects.requireNonNull(children(object).get(field));
+    }
+
+    /** The text of each field of an object by name, or of each element of an array by position. */
+    private static Map<String, byte[]> children(byte[] json) {
+        Map<String, byte[]> children = new LinkedHashMap<>();
+        try (JsonParser parser = JsonMapper.shared().createParser(json)) {
+            boolean isArray = parser.nextToken() == JsonToken.START_ARRAY;
+            while (!parser.nextValue().isStructEnd()) {
+                String name = isArray ? Integer.toString(children.size()) : parser.currentName();
+                int from = (int) parser.currentTokenLocation().getByteOffset();
+                parser.skipChildren();
+                parser.finishToken();
+                children.put(
+                        name,
+                        Arrays.copyOfRange(
+                                json, from, (int) parser.currentLocation().getByteOffset()));
+            }
+        }
+        return children;
+    }
+
+    private static boolean isBase64(JsonNode json) {
+        return json.size() == 1 && json.path("base64").isString();
     }
 
     private static boolean isDecoded(JsonNode json, String field) {
-        return json.has(field + "_schema_id") && !json.path(field).has("base64");
+        return json.has(field + "_schema_id") && !isBase64(json.path(field));
     }
 
     private static List<Header> headers(JsonNode json) {
@@ -112,10 +191,9 @@ final class FoundRecord {
         if (json.isString()) {
             return json.asString().getBytes(StandardCharsets.UTF_8);
         }
-        if (json.size() == 1 && json.path("base64").isString()) {
+        if (isBase64(json)) {
             return Base64.getDecoder().decode(json.path("base64").asString());
         }
-        throw new IllegalArgumentException(
-                "keys, values and headers must be strings, null or {\"base64\":\"...\"}");
+        throw new IllegalArgumentException("headers must be strings, null or {\"base64\":\"...\"}");
     }
 }

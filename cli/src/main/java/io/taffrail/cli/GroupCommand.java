@@ -3,7 +3,7 @@ package io.taffrail.cli;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.DryRunOptions;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
@@ -53,14 +53,17 @@ final class GroupCommand {
             admin.listGroups().all().get().stream()
                     .filter(group -> group.type().orElse(null) != GroupType.SHARE)
                     .forEach(group -> groups.put(group.groupId(), group));
-            as.list(
-                    groups.values(),
-                    GroupCommand::json,
+            List<Output.Column<GroupListing>> columns =
                     List.of(
-                            column("GROUP", group -> group.groupId()),
-                            column("STATE", group -> state(group)),
-                            column("TYPE", group -> type(group)),
-                            column("PROTOCOL", group -> group.protocol())));
+                            column("GROUP", GroupListing::groupId),
+                            column("STATE", GroupCommand::state),
+                            column("TYPE", GroupCommand::type),
+                            column("PROTOCOL", GroupListing::protocol));
+            if (as.isForTerminal()) {
+                Overviews.printGroups(admin, groups, columns);
+            } else {
+                as.list(groups.values(), GroupCommand::json, columns);
+            }
         }
         return 0;
     }
@@ -195,7 +198,7 @@ final class GroupCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "GROUP", arity = "1..*", description = "The group ids.")
                     List<String> groups,
-            @Mixin DryRunOptions planned)
+            @Mixin DeletionOptions planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
         try (Admin admin = on.admin()) {
@@ -213,7 +216,7 @@ final class GroupCommand {
                                 new OffsetToken(offsets, Map.of()).toString()));
                 effects.add(Effect.ofGroupDeletion(name, offsets));
             }
-            if (planned.isDryRun() && TopicEffects.hasAuthorizer(admin)) {
+            if ((dryRun || planned.isInteractive()) && TopicEffects.hasAuthorizer(admin)) {
                 effects.add(Effect.HIDDEN_OFFSETS);
             }
             Consumer<String> report =

@@ -1,12 +1,14 @@
 package io.taffrail.cli;
 
-import io.taffrail.text.TextFile;
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Terminal;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
@@ -17,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * where it cannot be a record, and in NDJSON, which starts with a JSON object.
  */
 final class LineInput {
+    /** An object, or an array of objects, arrays or strings. A log line may be {@code [INFO] x}. */
+    private static final Pattern JSON_START =
+            Pattern.compile("\\s*+(\\{\\s*+([\"}]|$)|\\[\\s*+([\\[{\"]|$))");
+
     private final Predicate<String> canBeRecord;
     private final BiConsumer<String, String> sink;
 
@@ -26,7 +32,7 @@ final class LineInput {
     private final List<Runnable> leadingBlanks = new ArrayList<>();
 
     private @Nullable Boolean isJson;
-    private boolean hasWarned;
+    private boolean startsAsJson;
 
     /**
      * @param canBeRecord tests a blank line
@@ -39,8 +45,8 @@ final class LineInput {
 
     void read(Reader text) throws IOException {
         var lines = new TextLines(text);
-        boolean isTerminal = System.console() != null && System.console().isTerminal();
-        try (ProgressBar progress = isTerminal ? progress() : null) {
+
+        try (ProgressBar progress = Terminal.isInteractive() ? progress() : null) {
             for (String line = lines.next(); line != null; line = lines.next()) {
                 accept(line, "line " + lines.number());
                 if (progress != null) {
@@ -55,15 +61,15 @@ final class LineInput {
         if (!line.isBlank()) {
             if (isJson == null) {
                 isJson = line.matches("(?s)\\s*\\{\\s*[\"}].*");
+                startsAsJson = JSON_START.matcher(line).lookingAt();
                 if (!isJson) {
                     leadingBlanks.forEach(Runnable::run);
                 }
                 leadingBlanks.clear();
             }
-            if (!hasWarned && isPartOfJson(line.strip())) {
-                hasWarned = true;
-                TextFile.warn(
-                        "The JSON on %s is incomplete, but each line is sent as one record. Use `jq -c` to put each value on one line, or @FILE to send a whole file."
+            if (startsAsJson && isUnclosed(line)) {
+                throw new CommandFailure(
+                        "The JSON on %s is incomplete, and each line is one record. Use `jq -c` to put each value on one line, or the argument @- to send all input as one record."
                                 .formatted(place));
             }
             sink.accept(line, place);
@@ -76,13 +82,26 @@ final class LineInput {
         }
     }
 
-    /** Recognizes indented JSON and the elements of an array without parsing every line. */
-    private static boolean isPartOfJson(String line) {
-        return line.equals("{")
-                || line.equals("[")
-                || (line.startsWith("{\"")
-                        && !line.endsWith("}")
-                        && line.chars().map(c -> c == '{' ? 1 : c == '}' ? -1 : 0).sum() > 0);
+    /** Whether the line starts a JSON value that continues on the next line. */
+    private static boolean isUnclosed(String line) {
+        if (!JSON_START.matcher(line).lookingAt()) {
+            return false;
+        }
+        int depth = 0;
+        boolean isInString = false;
+        boolean isEscaped = false;
+        for (int i = 0; i < line.length(); i++) {
+            char each = line.charAt(i);
+            if (each == '"' && !isEscaped) {
+                isInString = !isInString;
+            } else if (!isInString && (each == '{' || each == '[')) {
+                depth++;
+            } else if (!isInString && (each == '}' || each == ']') && --depth == 0) {
+                return false;
+            }
+            isEscaped = each == '\\' && !isEscaped;
+        }
+        return true;
     }
 
     private static ProgressBar progress() {

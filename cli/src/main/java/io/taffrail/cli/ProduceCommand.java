@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -93,7 +94,7 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--records",
             description =
-                    "Each line is a record as `consume --stored --format json` prints it. Its bytes, headers, timestamp and partition are preserved.")
+                    "Each line is a record as `consume --stored --format json` or the HTTP API exports it. Its bytes, headers, timestamp and partition are preserved.")
     private boolean isRecords;
 
     @Option(
@@ -132,6 +133,11 @@ final class ProduceCommand implements Callable<Integer> {
     private @Nullable CsvInput csv;
 
     private TopicRecords records = TopicRecords.PLAIN;
+
+    /** Looked up at the first record of {@code --records} that needs them. */
+    private @Nullable TopicRecords importSchemas;
+
+    private boolean isCompacted;
     private boolean hasWarned;
 
     @Override
@@ -140,11 +146,12 @@ final class ProduceCommand implements Callable<Integer> {
         ProduceTarget target;
         try (Admin admin = cluster.admin()) {
             target = ProduceTarget.of(admin, topic, dryRun);
+            isCompacted = target.isCompacted();
             if (!isAsStored
                     && !isRecords
                     && (cluster.isGatewayNamed()
                             || RegistryTopicScan.mayHaveSchema(cluster, admin, topic))) {
-                records = schemas(target);
+                records = schemas();
             }
         }
         boolean isCompressed = !compression.equals("none");
@@ -222,9 +229,9 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private TopicRecords schemas(ProduceTarget target) {
+    private TopicRecords schemas() {
         try {
-            return TopicRecords.of(new ClusterSchemas(cluster), topic, target.isCompacted());
+            return TopicRecords.of(new ClusterSchemas(cluster), topic, isCompacted);
         } catch (CommandFailure e) {
             throw new CommandFailure(
                     "Cannot look up the schema of topic %s, so nothing was sent (--stored sends the bytes without a schema): %s"
@@ -325,7 +332,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     private void readWhole(byte[] input, String place, Sink sink) {
         if (isRecords) {
-            sink.accept(parseRecord(input, place), place);
+            parseRecords(input, place).forEach(record -> sink.accept(record, place));
         } else if (isTombstone) {
             accept(input, null, place, sink);
         } else {
@@ -333,9 +340,25 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private ProducerRecord<byte[], byte[]> parseRecord(byte[] line, String place) {
+    /** An export does not contain the schema, so the target topic must have one. */
+    private byte[] serialize(boolean isKey, byte[] json, String place) {
+        if (importSchemas == null) {
+            importSchemas = isAsStored ? TopicRecords.PLAIN : schemas();
+        }
+        if ((isKey ? importSchemas.keys() : importSchemas.values()).isEmpty()
+                || (isKey && importSchemas.hasKeyVersions())) {
+            throw new IllegalArgumentException(
+                    "it was decoded with a schema. Export it with key_format=base64&value_format=base64, or register one schema as %s-%s"
+                            .formatted(topic, isKey ? "key" : "value"));
+        }
+        return Objects.requireNonNull(
+                isKey ? importSchemas.key(json, place) : importSchemas.value(json, place));
+    }
+
+    private List<ProducerRecord<byte[], byte[]>> parseRecords(byte[] line, String place) {
         try {
-            return FoundRecord.toProduce(line, topic, partition);
+            return FoundRecord.toProduce(
+                    line, topic, partition, (isKey, json) -> serialize(isKey, json, place));
         } catch (IllegalArgumentException | JacksonException | DateTimeException e) {
             throw new CommandFailure(
                     place

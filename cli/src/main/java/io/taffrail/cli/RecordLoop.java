@@ -3,6 +3,7 @@ package io.taffrail.cli;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Terminal;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collection;
@@ -78,10 +79,11 @@ final class RecordLoop implements ConsumerRebalanceListener {
     /**
      * @param ends where to stop; empty to wait for new records
      * @param count the maximum number of records
+     * @param notice shown once on a terminal, when there is nothing to print and no end
      */
-    void run(Map<TopicPartition, Long> ends, long count) {
+    void run(Map<TopicPartition, Long> ends, long count, String notice) {
         try {
-            read(ends, count);
+            read(ends, count, notice);
             commit();
         } catch (WakeupException interrupted) {
             commit();
@@ -92,7 +94,8 @@ final class RecordLoop implements ConsumerRebalanceListener {
         }
     }
 
-    private void read(Map<TopicPartition, Long> ends, long count) {
+    private void read(Map<TopicPartition, Long> ends, long count, String notice) {
+        boolean hasWaited = false;
         var stall = new Stall();
         long activeNs = System.nanoTime();
         long left = count;
@@ -110,6 +113,12 @@ final class RecordLoop implements ConsumerRebalanceListener {
                             .toList();
             left -= records.size();
             print(records, left == 0 || !isBehind() || System.nanoTime() - committedNs > COMMIT_NS);
+            if (records.isEmpty() && ends.isEmpty() && !hasWaited) {
+                hasWaited = true;
+                if (Terminal.isStandardError()) {
+                    System.err.println(notice);
+                }
+            }
             if (!records.isEmpty()) {
                 activeNs = System.nanoTime();
             } else if (System.nanoTime() - activeNs > PROBE_NS

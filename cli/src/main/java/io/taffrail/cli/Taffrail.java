@@ -7,6 +7,7 @@ import io.taffrail.cli.bench.BenchCommand;
 import io.taffrail.cli.cluster.ClusterCommand;
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GlobalOptions;
 import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
@@ -25,6 +26,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
@@ -33,31 +35,37 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.ScopeType;
 
 /** The root command, which only lists the subcommands. */
 @Command(
         name = "taffrail",
         description = "A Kafka-compatible distributed commit log with an HTTP API.",
         mixinStandardHelpOptions = true,
+        preprocessor = GlobalOptions.class,
         footer = {
             "",
-            "To run a node, use `taffrail up` (all roles in one process), or `taffrail"
-                    + " controller`, `taffrail broker` or `taffrail gateway` for a single role.",
-            "In a source checkout, `taffrail build` builds it, `taffrail package` creates a package, and `taffrail connect` runs a Kafka Connect worker."
+            "The options -b, --http, --connect and --format can also precede a command that has them."
         })
 public final class Taffrail {
 
     private static final List<Class<?>> COMMANDS =
             List.of(
+                    LauncherCommand.Up.class,
                     TopicCommand.class,
                     ProduceCommand.class,
                     ConsumeCommand.class,
                     SqlCommand.class,
                     GroupCommand.class,
+                    ProfileCommand.class,
                     ClusterCommand.class,
                     BrokerCommand.class,
                     QuorumCommand.class,
+                    LauncherCommand.Gateway.class,
                     StrayCommand.class,
                     TransactionCommand.class,
                     QueueAdminCommand.class,
@@ -72,6 +80,9 @@ public final class Taffrail {
                     QuotaCommand.class,
                     SecureCommand.class,
                     BenchCommand.class,
+                    LauncherCommand.Connect.class,
+                    LauncherCommand.Build.class,
+                    LauncherCommand.Packages.class,
                     CompletionCommand.class,
                     VersionCommand.class,
                     HelpCommand.class);
@@ -81,12 +92,18 @@ public final class Taffrail {
     @Option(
             names = CommandConfig.OPTION,
             paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
             description =
-                    "A Kafka client properties file with authentication and TLS"
-                            + " settings. Place this option before the command (default:"
-                            + " $TAFFRAIL_CONFIG, or data/clients/client.properties if it"
-                            + " exists).")
-    private @Nullable Path signIn;
+                    "A Kafka client properties file with authentication and TLS settings (default: $TAFFRAIL_CONFIG, the profile, or data/clients/client.properties if it exists).")
+    private @Nullable Path configFile;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            scope = ScopeType.INHERIT,
+            description =
+                    "The cluster's profile (default: $TAFFRAIL_PROFILE, or the one from `profile use`).")
+    private @Nullable String profile;
 
     public static void main(String[] arguments) {
         ProcessMemory.markAsDedicated();
@@ -102,13 +119,16 @@ public final class Taffrail {
         CommandLine all = new CommandLine(new Taffrail());
         commandsFor(arguments).forEach(all::addSubcommand);
         addHelpOptions(all);
+        var sections = new HashMap<>(all.getHelpSectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, new Examples());
+        all.setHelpSectionMap(sections);
         // An argument that starts with @ is a value or a file to send, not an argument file.
         return all.setExpandAtFiles(false)
                 .setExecutionStrategy(parsed -> {
                     Taffrail root = all.getCommand();
                     try {
-                        CommandConfig.read(Optional.ofNullable(root.signIn));
-                    } catch (TextException e) {
+                        root.configure(parsed.asCommandLineList().getLast());
+                    } catch (TextException | CommandFailure e) {
                         all.getErr().println("taffrail: " + e.getMessage());
                         return CommandLine.ExitCode.SOFTWARE;
                     }
@@ -127,8 +147,26 @@ public final class Taffrail {
                 });
     }
 
+    private void configure(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        ParseResult parsed = command.getParseResult();
+        boolean connects =
+                (spec.findOption("--http") != null || spec.findOption("--connect") != null)
+                        && !(spec.parent().userObject() instanceof ProfileCommand)
+                        && !parsed.isUsageHelpRequested();
+        if (connects) {
+            CommandConfig.read(
+                    Optional.ofNullable(configFile),
+                    Optional.ofNullable(profile),
+                    parsed.hasMatchedOption("--brokers") || parsed.hasMatchedOption("--http"),
+                    System::getenv);
+        } else {
+            CommandConfig.read(Optional.ofNullable(configFile));
+        }
+    }
+
     private static List<Class<?>> commandsFor(String... arguments) {
-        int at = arguments.length > 0 && arguments[0].equals(CommandConfig.OPTION) ? 2 : 0;
+        int at = GlobalOptions.skip(List.of(arguments), 0);
         for (Class<?> command : COMMANDS) {
             boolean describesOthers =
                     command == HelpCommand.class || command == CompletionCommand.class;

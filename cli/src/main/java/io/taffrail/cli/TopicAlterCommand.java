@@ -7,6 +7,7 @@ import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.time.Clock;
@@ -59,7 +60,8 @@ final class TopicAlterCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "NAME=VALUE",
-            description = "A topic setting. Repeatable.")
+            description =
+                    "A topic setting, such as retention.ms=7d or retention.bytes=10GB. Repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     @Option(
@@ -82,6 +84,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                     "Nothing to change. Specify --partitions N, --config NAME=VALUE or"
                             + " --unset NAME.");
         }
+        configs = Units.settings(configs);
         try (Admin admin = on.admin()) {
             TopicDescription described = MissingTopic.describe(admin, topic);
             var options = new DescribeConfigsOptions().includeSynonyms(true);
@@ -192,12 +195,9 @@ final class TopicAlterCommand implements Callable<Integer> {
     }
 
     private void show(List<Change> changes) {
-        if (as.isJson()) {
-            Output.jsonLines(changes.stream().map(this::json).map(planned::json).toList());
-            return;
-        }
-        Output.tableOf(
+        as.list(
                 changes,
+                change -> planned.json(json(change)),
                 List.of(
                         column("SETTING", change -> change.setting()),
                         column("BEFORE", change -> change.before()),
@@ -205,7 +205,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                                 "AFTER",
                                 change ->
                                         Objects.requireNonNullElse(change.after(), "(default)"))));
-        System.out.println((planned.isDryRun() ? "would alter " : "altered ") + topic);
+        as.note((planned.isDryRun() ? "would alter " : "altered ") + topic);
     }
 
     private Map<String, @Nullable Object> json(Change change) {

@@ -1,11 +1,12 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.DryRunOptions;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.ProtectedTopics;
@@ -63,7 +64,8 @@ final class TopicCommand {
             @Option(
                             names = {"-c", "--config"},
                             paramLabel = "NAME=VALUE",
-                            description = "A topic setting. Repeatable.")
+                            description =
+                                    "A topic setting, such as retention.ms=7d or retention.bytes=10GB. Repeatable.")
                     Map<String, String> configs,
             @Option(
                             names = "--dry-run",
@@ -75,7 +77,7 @@ final class TopicCommand {
                     topics.stream()
                             .map(name ->
                                     new NewTopic(name, partitions, replicas)
-                                            .configs(configs == null ? Map.of() : configs))
+                                            .configs(Units.settings(configs)))
                             .toList();
             var result = admin.createTopics(wanted, new CreateTopicsOptions().validateOnly(dryRun));
             Futures.forEach(
@@ -103,10 +105,10 @@ final class TopicCommand {
                     .filter(topic -> internal || !topic.isInternal())
                     .forEach(topic -> names.add(topic.name()));
             names.sort(String::compareTo);
-            if (as.isJson()) {
-                Output.jsonLines(names.stream().map(name -> Map.of("topic", name)).toList());
+            if (as.isForTerminal()) {
+                Overviews.printTopics(admin, names);
             } else {
-                names.forEach(System.out::println);
+                names.forEach(name -> as.print(Map.of("topic", name), name));
             }
         }
         return 0;
@@ -118,7 +120,7 @@ final class TopicCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
                     List<String> topics,
-            @Mixin DryRunOptions planned)
+            @Mixin DeletionOptions planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
         try (Admin admin = on.admin()) {
@@ -153,7 +155,7 @@ final class TopicCommand {
                     () ->
                             found.values().stream()
                                     .flatMap(topic ->
-                                            new TopicEffects(admin, topic).ofDeletion().stream())
+                                            new TopicEffects(admin, topic).ofDeletion(on).stream())
                                     .toList();
             if (planned.confirm(plan.withEffects(effects))) {
                 // By id, so that a topic that was recreated meanwhile is not deleted.

@@ -1,15 +1,20 @@
 package io.taffrail.cli;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +29,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -37,12 +43,28 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true)
 final class TopicDescribeCommand implements Callable<Integer> {
 
+    private static final Set<String> MAIN_SETTINGS =
+            Set.of(
+                    "cleanup.policy",
+                    "retention.ms",
+                    "retention.bytes",
+                    "min.insync.replicas",
+                    "max.message.bytes",
+                    "segment.bytes",
+                    "compression.type");
+
     @Mixin private TargetCluster on = new TargetCluster();
 
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String name = "";
+
+    @Option(
+            names = "--all-settings",
+            description =
+                    "Show every effective setting (default: the topic's own, and on a terminal also the main inherited ones).")
+    private boolean hasAllSettings;
 
     /**
      * The description of a topic.
@@ -62,9 +84,10 @@ final class TopicDescribeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws ExecutionException, InterruptedException {
         Described described;
+        Config config;
         try (Admin admin = on.admin()) {
             TopicDescription topic = MissingTopic.describe(admin, name);
-            Config config = config(admin);
+            config = config(admin);
             // A broker knows the compaction progress only of an open log, and this request opens
             // it.
             Map<TopicPartition, Long> starts = offsets(admin, topic, OffsetSpec.earliest());
@@ -84,10 +107,34 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     new Described(
                             topic, starts, ends, overrides(config), compaction, compactionError);
         }
+        List<ConfigEntry> effective =
+                config.entries().stream()
+                        .filter(each ->
+                                hasAllSettings
+                                        || (as.isForTerminal()
+                                                && (TopicEffects.isOverride(each)
+                                                        || MAIN_SETTINGS.contains(each.name()))))
+                        .sorted(Comparator.comparing(ConfigEntry::name))
+                        .toList();
         if (as.isJson()) {
-            Output.json(json(described));
+            Map<String, Object> json = json(described);
+            if (hasAllSettings) {
+                json.put(
+                        "effective_configs",
+                        effective.stream()
+                                .map(each ->
+                                        Output.object(
+                                                "name",
+                                                each.name(),
+                                                "value",
+                                                each.value(),
+                                                "source",
+                                                source(each)))
+                                .toList());
+            }
+            Output.json(json);
         } else {
-            print(described);
+            print(described, effective);
         }
         return 0;
     }
@@ -168,16 +215,44 @@ final class TopicDescribeCommand implements Callable<Integer> {
         return json;
     }
 
-    private static void print(Described described) {
+    private static String source(ConfigEntry setting) {
+        return switch (setting.source()) {
+            case DYNAMIC_TOPIC_CONFIG -> "topic";
+            case DYNAMIC_DEFAULT_BROKER_CONFIG -> "cluster";
+            case DYNAMIC_BROKER_CONFIG, STATIC_BROKER_CONFIG -> "broker";
+            default -> "default";
+        };
+    }
+
+    private static String value(ConfigEntry setting) {
+        String value = Objects.requireNonNullElse(setting.value(), "-");
+        String readable = Units.readable(setting.name(), value);
+        return readable.equals(value) ? value : value + " (" + readable + ")";
+    }
+
+    private static void print(Described described, List<ConfigEntry> effective) {
         TopicDescription topic = described.topic();
         var head = new LinkedHashMap<String, Object>();
         head.put("topic", topic.name());
         head.put("id", topic.topicId());
-        head.put("settings", described.settings().isEmpty() ? "defaults" : described.settings());
+        if (effective.isEmpty()) {
+            head.put(
+                    "settings", described.settings().isEmpty() ? "defaults" : described.settings());
+        }
         if (!described.silence().isEmpty()) {
             head.put("compaction", "unknown. " + described.silence());
         }
         Output.lines(head);
+        if (!effective.isEmpty()) {
+            System.out.println();
+            Output.tableOf(
+                    effective,
+                    List.of(
+                            column("SETTING", ConfigEntry::name),
+                            column("VALUE", TopicDescribeCommand::value),
+                            column("SOURCE", TopicDescribeCommand::source)));
+            System.out.println();
+        }
         boolean isCompacted = !described.compaction().isEmpty();
         var header =
                 new ArrayList<>(List.of("PARTITION", "LEADER", "REPLICAS", "ISR", "START", "END"));

@@ -1,6 +1,10 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.PlannedPartition;
 import java.math.BigInteger;
@@ -39,11 +43,39 @@ record TopicEffects(Admin admin, TopicDescription topic) {
 
     private static final int BROKER_TIMEOUT_MS = 5_000;
 
-    List<Effect> ofDeletion() {
+    List<Effect> ofDeletion(TargetCluster cluster) {
         List<Effect> effects =
                 new ArrayList<>(List.of(Effect.ofTopicDeletion(topic.name(), records(null))));
+        Long bytes = Overviews.sizes(admin, List.of(topic)).get(topic.name());
+        if (bytes != null) {
+            effects.add(Effect.note("Its replicas use " + Units.size(bytes) + " of disk."));
+        }
         effects.addAll(readers());
+        effects.addAll(schemas(cluster));
         return effects;
+    }
+
+    private List<Effect> schemas(TargetCluster cluster) {
+        try {
+            if (!cluster.isGatewayNamed()
+                    && !RegistryTopicScan.mayHaveSchema(cluster, admin, topic.name())) {
+                return List.of();
+            }
+            GatewayClient gateway = cluster.requireGateway();
+            return Stream.of(topic.name() + "-key", topic.name() + "-value")
+                    .filter(subject ->
+                            gateway.find("/subjects/" + subject + "/versions").isPresent())
+                    .map(subject ->
+                            Effect.note(
+                                    "The schema %s remains, and applies to a new topic with this name. To remove it, run `taffrail schema delete %1$s`."
+                                            .formatted(subject)))
+                    .toList();
+        } catch (CommandFailure | KafkaException e) {
+            return List.of(
+                    Effect.note(
+                            "The topic's schemas remain, if it has any. They are unknown: "
+                                    + e.getMessage()));
+        }
     }
 
     /**

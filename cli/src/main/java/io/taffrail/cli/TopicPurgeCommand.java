@@ -1,11 +1,14 @@
 package io.taffrail.cli;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.DryRunOptions;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.ProtectedTopics;
 import io.taffrail.plan.PurgePlan;
@@ -17,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -59,7 +61,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
             description = "Only these partitions, separated by commas.")
     private @Nullable Set<Integer> partitions;
 
-    @Mixin private DryRunOptions planned = new DryRunOptions();
+    @Mixin private DeletionOptions planned = new DeletionOptions();
 
     /** Whether compaction may have removed some of the records between two offsets. */
     private boolean mayBeFewer;
@@ -72,7 +74,8 @@ final class TopicPurgeCommand implements Callable<Integer> {
             requirePurgeable(admin, described);
             PurgePlan plan = PurgePlan.of(new AdminView(admin, false), topic, position, partitions);
             if (planned.confirm(
-                    plan.plan().withEffects(new TopicEffects(admin, described)::readers),
+                    plan.plan()
+                            .withEffects(() -> effects(plan, new TopicEffects(admin, described))),
                     "--before",
                     plan.position())) {
                 delete(admin, plan);
@@ -81,6 +84,26 @@ final class TopicPurgeCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** A dry run shows the records in its table. */
+    private List<Effect> effects(PurgePlan plan, TopicEffects ofTopic) {
+        List<Effect> effects = new ArrayList<>(ofTopic.readers());
+        if (!planned.isDryRun()) {
+            effects.addFirst(
+                    new Effect(
+                            "This deletes " + records(plan.ranges()) + ". This cannot be undone.",
+                            true));
+        }
+        return effects;
+    }
+
+    private String records(List<PurgePlan.Range> ranges) {
+        long records = ranges.stream().mapToLong(PurgePlan.Range::records).sum();
+        return (mayBeFewer ? "up to " : "")
+                + records
+                + (records == 1 ? " record of " : " records of ")
+                + topic;
     }
 
     private void requirePurgeable(Admin admin, TopicDescription described) {
@@ -125,30 +148,16 @@ final class TopicPurgeCommand implements Callable<Integer> {
     }
 
     private void show(List<PurgePlan.Range> ranges) {
-        if (as.isJson()) {
-            Output.jsonLines(ranges.stream().map(this::json).map(planned::json).toList());
-            return;
-        }
-        List<List<String>> rows =
-                ranges.stream()
-                        .map(range ->
-                                Stream.of(
-                                                range.partition().number(),
-                                                range.startOffset(),
-                                                range.newStartOffset(),
-                                                range.endOffset(),
-                                                range.records())
-                                        .map(String::valueOf)
-                                        .toList())
-                        .toList();
-        Output.table(List.of("PARTITION", "START", "NEW START", "END", "RECORDS"), rows);
-        long records = ranges.stream().mapToLong(PurgePlan.Range::records).sum();
-        System.out.println(
-                (planned.isDryRun() ? "would delete " : "deleted ")
-                        + (mayBeFewer ? "up to " : "")
-                        + records
-                        + (records == 1 ? " record of " : " records of ")
-                        + topic);
+        as.list(
+                ranges,
+                range -> planned.json(json(range)),
+                List.of(
+                        column("PARTITION", range -> range.partition().number()),
+                        column("START", PurgePlan.Range::startOffset),
+                        column("NEW START", PurgePlan.Range::newStartOffset),
+                        column("END", PurgePlan.Range::endOffset),
+                        column("RECORDS", PurgePlan.Range::records)));
+        as.note((planned.isDryRun() ? "would delete " : "deleted ") + records(ranges));
     }
 
     private Map<String, Object> json(PurgePlan.Range log) {

@@ -4,16 +4,15 @@ import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.GatewayClient;
-import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Terminal;
 import io.taffrail.plan.Plan;
-import java.io.Console;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,7 @@ final class UserCommand {
             @Mixin Output as,
             @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
-            throws ExecutionException, InterruptedException, IOException {
+            throws ExecutionException, InterruptedException {
         return alter(
                 on, as, planned, user, upsertions(user), "would be created", "was created", true);
     }
@@ -96,7 +95,7 @@ final class UserCommand {
             @Mixin Output as,
             @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
-            throws ExecutionException, InterruptedException, IOException {
+            throws ExecutionException, InterruptedException {
         return alter(
                 on,
                 as,
@@ -108,8 +107,8 @@ final class UserCommand {
                 false);
     }
 
-    private static List<UserScramCredentialAlteration> upsertions(String user) throws IOException {
-        String password = password(user);
+    private static List<UserScramCredentialAlteration> upsertions(String user) {
+        String password = Terminal.password(user);
         var changes = new ArrayList<UserScramCredentialAlteration>();
         for (ScramMechanism mechanism : MECHANISMS) {
             changes.add(
@@ -117,26 +116,6 @@ final class UserCommand {
                             user, new ScramCredentialInfo(mechanism, ITERATIONS), password));
         }
         return changes;
-    }
-
-    private static String password(String user) throws IOException {
-        Console console = System.console();
-        String given;
-        if (console != null && console.isTerminal()) {
-            char[] typed = console.readPassword("Password for %s: ", user);
-            char[] again = console.readPassword("Repeat the password: ");
-            given = typed == null ? "" : new String(typed);
-            if (again == null || !given.equals(new String(again))) {
-                throw new CommandFailure("The passwords do not match. Nothing was changed.");
-            }
-        } else {
-            given = InputFile.standardInput().replaceFirst("\\R\\z", "");
-        }
-        if (given.isEmpty()) {
-            throw new CommandFailure(
-                    "The password is empty. Enter one at the prompt, or pass it on standard input.");
-        }
-        return given;
     }
 
     @Command(
@@ -149,7 +128,7 @@ final class UserCommand {
     int delete(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin DryRunOptions planned,
+            @Mixin DeletionOptions planned,
             @Option(
                             names = "--force",
                             description =

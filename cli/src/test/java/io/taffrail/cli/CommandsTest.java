@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.ParseResult;
 
 /** Conventions that apply to every command, so that users need not remember exceptions. */
 class CommandsTest {
@@ -27,6 +30,11 @@ class CommandsTest {
                     "cluster start",
                     "cluster restart",
                     "cluster down",
+                    "up",
+                    "gateway",
+                    "connect",
+                    "build",
+                    "package",
                     "completion",
                     "help");
 
@@ -159,6 +167,66 @@ class CommandsTest {
                     .allMatch(each ->
                             each.description().length > 0 && !each.paramLabel().startsWith("<"));
         }
+    }
+
+    @Test
+    void everyCommandHasAnExampleThatParses() {
+        for (Found command : commands("", Taffrail.commandLine())) {
+            List<String> examples =
+                    command.commandLine
+                            .getUsageMessage(Help.Ansi.OFF)
+                            .lines()
+                            .dropWhile(line -> !line.equals("Examples:"))
+                            .filter(line -> line.startsWith("  taffrail "))
+                            .toList();
+            assertThat(examples)
+                    .as("the examples of %s in examples.txt", command.name)
+                    .isNotEmpty();
+            for (String example : examples) {
+                String[] words =
+                        Pattern.compile("'[^']*'|\\S+")
+                                .matcher(example)
+                                .results()
+                                .map(MatchResult::group)
+                                .skip(1)
+                                .takeWhile(word -> !word.matches("[<>|]"))
+                                .map(word -> word.replace("'", ""))
+                                .toArray(String[]::new);
+                assertThat(parse(words).getCommandSpec().qualifiedName())
+                        .as(example)
+                        .isEqualTo("taffrail " + command.name);
+            }
+        }
+        assertThat(Captured.run("topic", "--help").output()).contains("  taffrail topic list");
+        assertThat(Captured.run("--help").output()).containsPattern("\n  up +Run a node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-b h:1 --format=json --profile p topic describe list",
+                "--profile p topic -b h:1 describe list --format json",
+                "topic describe --profile=p list -b h:1 --format json"
+            })
+    void globalOptionsAreAcceptedInAnyPosition(String line) {
+        ParseResult parsed = parse(line.split(" ")).getParseResult();
+
+        assertThat(parsed.matchedPositionalValue(0, "")).isEqualTo("list");
+        assertThat(parsed.matchedOptionValue("-b", "")).isEqualTo("h:1");
+        assertThat(parsed.matchedOptionValue("--profile", "")).isEqualTo("p");
+        assertThat(parsed.hasMatchedOption("--format")).isTrue();
+    }
+
+    @Test
+    void aGlobalOptionIsRejectedWhereItWouldBeIgnored() {
+        assertThat(Captured.run("-b", "h:1", "connector", "list").exitCode()).isEqualTo(2);
+        assertThat(Captured.run("--profile", "p", "up").output())
+                .contains("must be the first argument");
+        assertThat(Captured.run("-b").exitCode()).isEqualTo(2);
+    }
+
+    private static CommandLine parse(String... words) {
+        return Taffrail.commandLine(words).parseArgs(words).asCommandLineList().getLast();
     }
 
     @Test

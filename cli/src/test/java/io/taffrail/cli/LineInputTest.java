@@ -1,6 +1,7 @@
 package io.taffrail.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -25,6 +26,24 @@ class LineInputTest {
     @Test
     void aBlankLineThatCannotBeARecordIsSkipped() throws IOException {
         assertThat(read("\n1\n\n2\n\n", false)).containsExactly("line 2=1", "line 4=2");
+    }
+
+    @Test
+    void indentedJsonIsRejected() {
+        for (String text :
+                List.of(
+                        "{\n  \"a\": 1\n}\n",
+                        "[\n{}\n]",
+                        "[{\"a\":1},\n{}]",
+                        "{}\n{ \"a\": \"\\\"}\",\n\"b\": 2}")) {
+            assertThatThrownBy(() -> read(text, true)).hasMessageContaining("jq -c");
+        }
+    }
+
+    @Test
+    void bracketsInStringsAndInPlainTextAreData() throws IOException {
+        assertThat(read("{\"a\":\"{\\\\\"}\n[\"[\"]\n", true)).hasSize(2);
+        assertThat(read("[INFO] started {\n{\n}\n", true)).hasSize(3);
     }
 
     private static List<String> read(String text, boolean canBeRecord) throws IOException {

@@ -2,7 +2,7 @@ package io.taffrail.cli.access;
 
 import static io.taffrail.cli.command.Output.column;
 
-import io.taffrail.cli.command.DryRunOptions;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
@@ -71,18 +71,20 @@ public final class ApiKeyCommand {
         body.put("expires_at", expires == null ? null : expiry(expires).toString());
         GatewayClient gateway = on.gateway();
         JsonNode key = gateway.send("POST", gateway.clusterPath() + "/api-keys", body);
-        if (as.isJson()) {
-            Map<String, @Nullable Object> json = Listings.fields(key, FIELDS);
-            json.put("key", key.get("key"));
-            Output.json(json);
-        } else {
-            var lines = new LinkedHashMap<String, String>();
-            lines.put("id", Listings.cell(key, "id"));
-            lines.put("user", Listings.cell(key, "user_name"));
-            lines.put("expires", time(key, "expires_at"));
-            lines.put("key", Listings.cell(key, "key"));
-            Output.lines(lines);
-        }
+        Map<String, @Nullable Object> json = Listings.fields(key, FIELDS);
+        json.put("key", key.get("key"));
+        as.print(
+                json,
+                Output.linesOf(
+                        Output.object(
+                                "id",
+                                Listings.cell(key, "id"),
+                                "user",
+                                Listings.cell(key, "user_name"),
+                                "expires",
+                                time(key, "expires_at"),
+                                "key",
+                                Listings.cell(key, "key"))));
         return 0;
     }
 
@@ -156,7 +158,7 @@ public final class ApiKeyCommand {
     int revoke(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin DryRunOptions planned,
+            @Mixin DeletionOptions planned,
             @Parameters(
                             paramLabel = "ID",
                             parameterConsumer = DashInId.class,

@@ -1,10 +1,12 @@
 package io.taffrail.cli.access;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,13 +16,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /** {@code taffrail quota list|set|delete}. */
 @Command(name = "quota", description = "List, set and delete client quotas.")
 public final class QuotaCommand {
+
+    @Spec private CommandSpec spec = CommandSpec.create();
 
     /** The user, client id or address that a quota applies to. */
     static final class Entity {
@@ -93,8 +100,19 @@ public final class QuotaCommand {
                             paramLabel = "QUOTA=VALUE",
                             description =
                                     "producer_byte_rate, consumer_byte_rate, request_percentage or controller_mutation_rate. With --ip, connection_creation_rate.")
-                    Map<String, Double> quotas)
+                    Map<String, String> given)
             throws InterruptedException {
+        Map<String, Double> quotas = new LinkedHashMap<>();
+        Units.settings(given)
+                .forEach((name, value) -> {
+                    try {
+                        quotas.put(name, Double.valueOf(value));
+                    } catch (NumberFormatException e) {
+                        throw new ParameterException(
+                                spec.commandLine().getSubcommands().get("set"),
+                                "Invalid %s: '%s' is not a number.".formatted(name, value));
+                    }
+                });
         alter(on.gateway(), as, planned, entity, quotas, planned.isDryRun() ? "would set" : "set");
         return 0;
     }
@@ -106,7 +124,7 @@ public final class QuotaCommand {
     int delete(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin DryRunOptions planned,
+            @Mixin DeletionOptions planned,
             @Mixin Entity entity,
             @Parameters(
                             arity = "0..*",
@@ -161,14 +179,14 @@ public final class QuotaCommand {
         Map<String, @Nullable Object> change = entity.fields();
         change.put("quotas", quotas);
         gateway.send(planned, "POST", "quotas:alter", change);
-        if (as.isJson()) {
-            change.put("dry_run", planned.isDryRun());
-            Output.json(planned.json(change));
-        } else {
-            System.out.printf(
-                    "%s %s for %s%n",
-                    verb, String.join(", ", quotas.keySet()), describe(entity.fields()));
-        }
+        change.put("dry_run", planned.isDryRun());
+        as.print(
+                planned.json(change),
+                "%s %s for %s"
+                        .formatted(
+                                verb,
+                                String.join(", ", quotas.keySet()),
+                                describe(entity.fields())));
     }
 
     private static String describe(Map<String, @Nullable Object> fields) {

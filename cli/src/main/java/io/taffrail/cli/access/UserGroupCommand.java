@@ -3,7 +3,7 @@ package io.taffrail.cli.access;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.DryRunOptions;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
@@ -78,7 +78,7 @@ public final class UserGroupCommand {
     int remove(
             @Mixin TargetCluster on,
             @Mixin Output as,
-            @Mixin DryRunOptions planned,
+            @Mixin DeletionOptions planned,
             @Option(
                             names = "--force",
                             description =

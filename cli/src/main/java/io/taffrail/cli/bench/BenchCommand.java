@@ -6,6 +6,7 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Seconds;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -58,8 +59,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--size",
             paramLabel = "BYTES",
+            converter = Units.Bytes.class,
             defaultValue = "1000",
-            description = "The size of each value (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The size of each value, such as 500 or 10KB (default: ${DEFAULT-VALUE}).")
     private int sizeBytes = 1_000;
 
     @Option(

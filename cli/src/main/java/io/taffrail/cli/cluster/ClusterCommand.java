@@ -125,21 +125,13 @@ public final class ClusterCommand {
                     }
                 });
         cluster.start(cluster.nodes(), as.isJson() ? System.err::println : System.out::println);
-        if (as.isJson()) {
-            Output.json(
-                    Map.of(
-                            "http", "http://127.0.0.1:" + cluster.layout().httpPort(),
-                            "brokers", cluster.layout().bootstrapServers(),
-                            "data", in.directory.toAbsolutePath().normalize().toString()));
-            return 0;
-        }
-        System.out.printf(
-                Locale.ROOT,
-                "the cluster is up: http://127.0.0.1:%d for REST, WebSocket and the dashboard; Kafka"
-                        + " clients at %s; data in %s%n",
-                cluster.layout().httpPort(),
-                cluster.layout().bootstrapServers(),
-                in.directory.toAbsolutePath().normalize());
+        String http = "http://127.0.0.1:" + cluster.layout().httpPort();
+        String servers = cluster.layout().bootstrapServers();
+        String data = in.directory.toAbsolutePath().normalize().toString();
+        as.print(
+                Map.of("http", http, "brokers", servers, "data", data),
+                "the cluster is up: %s for REST, WebSocket and the dashboard; Kafka clients at %s; data in %s"
+                        .formatted(http, servers, data));
         return 0;
     }
 

@@ -13,17 +13,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The authentication and TLS settings of the commands. They come from a Kafka client properties
- * file, which also supplies the user and the certificates for HTTP. A process runs one command, so
- * there is one instance.
+ * The authentication and TLS settings of the commands. They come from a profile or a Kafka client
+ * properties file, which also supplies the user and the certificates for HTTP. A process runs one
+ * command, so there is one instance.
  */
 public final class CommandConfig {
 
@@ -34,14 +37,23 @@ public final class CommandConfig {
     /** The file that {@code taffrail secure} writes for the default data directory. */
     private static final Path DEFAULT_FILE = Path.of("data", "clients", "client.properties");
 
-    private static final CommandConfig NONE = new CommandConfig(new Properties(), false);
+    private static final CommandConfig NONE =
+            new CommandConfig(new Properties(), false, null, System::getenv);
     private static CommandConfig current = NONE;
 
     private final Properties settings;
 
     private final boolean isFromOption;
+    private final @Nullable Profile profile;
+    private final Function<String, @Nullable String> variables;
 
-    private CommandConfig(Properties settings, boolean isFromOption) {
+    private CommandConfig(
+            Properties settings,
+            boolean isFromOption,
+            @Nullable Profile profile,
+            Function<String, @Nullable String> variables) {
+        this.profile = profile;
+        this.variables = variables;
         this.isFromOption = isFromOption;
         this.settings = settings;
     }
@@ -53,17 +65,98 @@ public final class CommandConfig {
 
     /** Reads the file that the user has specified, or else the default file if it exists. */
     public static void read(Optional<Path> named) {
-        String variable = System.getenv(VARIABLE);
-        Optional<Path> file =
-                named.or(() ->
-                                Optional.ofNullable(variable)
-                                        .filter(name -> !name.isBlank())
-                                        .map(Path::of))
-                        .or(() -> Optional.of(DEFAULT_FILE).filter(Files::isReadable));
-        current = file.map(path -> new CommandConfig(load(path), named.isPresent())).orElse(NONE);
+        current = withoutProfile(named, System::getenv);
     }
 
-    private static Properties load(Path file) {
+    private static CommandConfig withoutProfile(
+            Optional<Path> named, Function<String, @Nullable String> environment) {
+        Properties settings =
+                named.or(() -> value(environment, VARIABLE).map(Path::of))
+                        .or(() -> Optional.of(DEFAULT_FILE).filter(Files::isReadable))
+                        .map(CommandConfig::load)
+                        .orElseGet(Properties::new);
+        return new CommandConfig(settings, named.isPresent(), null, environment);
+    }
+
+    /**
+     * Like {@link #read(Optional)}, for a command that connects to a cluster. A profile that is not
+     * named by its option applies only if nothing else specifies a cluster, so that its credentials
+     * are not sent to another one.
+     *
+     * @param hasAddress whether an option specifies brokers or a gateway
+     */
+    public static void read(
+            Optional<Path> named,
+            Optional<String> profileOption,
+            boolean hasAddress,
+            Function<String, @Nullable String> environment) {
+        Profiles profiles = Profiles.of(environment);
+        if (profileOption.isPresent()) {
+            Profile profile = profiles.get(profileOption.get());
+            Properties settings = named.map(CommandConfig::load).orElseGet(profile::clientSettings);
+            current = new CommandConfig(settings, named.isPresent(), profile, profile::variable);
+            return;
+        }
+        String variable = environment.apply("TAFFRAIL_PROFILE");
+        Optional<String> name =
+                hasAddress
+                        ? Optional.empty()
+                        : variable == null
+                                ? profiles.current()
+                                : value(environment, "TAFFRAIL_PROFILE");
+        if (name.isEmpty()) {
+            current = withoutProfile(named, environment);
+            return;
+        }
+        Optional<Properties> file =
+                named.or(() -> value(environment, VARIABLE).map(Path::of)).map(CommandConfig::load);
+        Optional<String> override =
+                Stream.of("TAFFRAIL_BROKERS", "TAFFRAIL_HTTP")
+                        .filter(each -> value(environment, each).isPresent())
+                        .findFirst()
+                        .or(() ->
+                                file.filter(each -> each.containsKey(Profile.BROKERS))
+                                        .map(_ -> named.isPresent() ? OPTION : VARIABLE));
+        if (override.isPresent()) {
+            if (Terminal.isInteractive()) {
+                System.err.printf(
+                        "Profile %s is not used, because %s specifies a cluster.%n",
+                        name.get(), override.get());
+            }
+            current =
+                    file.map(each -> new CommandConfig(each, named.isPresent(), null, environment))
+                            .orElseGet(() -> withoutProfile(named, environment));
+            return;
+        }
+        Profile profile = profiles.get(name.get());
+        current =
+                new CommandConfig(
+                        file.orElseGet(profile::clientSettings),
+                        named.isPresent(),
+                        profile,
+                        each -> value(environment, each).orElse(profile.variable(each)));
+    }
+
+    private static Optional<String> value(
+            Function<String, @Nullable String> environment, String variable) {
+        return Optional.ofNullable(environment.apply(variable)).filter(value -> !value.isBlank());
+    }
+
+    /** An address from the environment or the profile, by the name of its variable. */
+    public @Nullable String variable(String name) {
+        return variables.apply(name);
+    }
+
+    public Optional<String> profileName() {
+        return Optional.ofNullable(profile).map(Profile::name);
+    }
+
+    /** The settings of a profile, without making them those of this process. */
+    public static CommandConfig of(Profile profile) {
+        return new CommandConfig(profile.clientSettings(), false, profile, profile::variable);
+    }
+
+    static Properties load(Path file) {
         String remedy =
                 "Specify the client configuration with %s or %s.".formatted(OPTION, VARIABLE);
         var settings = new Properties();
@@ -78,7 +171,7 @@ public final class CommandConfig {
         return settings;
     }
 
-    boolean isFromOption() {
+    public boolean isFromOption() {
         return isFromOption;
     }
 

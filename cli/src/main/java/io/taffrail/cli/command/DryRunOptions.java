@@ -1,8 +1,10 @@
 package io.taffrail.cli.command;
 
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.OffsetToken;
 import io.taffrail.plan.Plan;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,7 +14,7 @@ import picocli.CommandLine.Option;
 /**
  * The options of every destructive command: show its plan, or apply exactly a plan that was shown.
  */
-public final class DryRunOptions {
+public sealed class DryRunOptions permits DeletionOptions {
 
     @Option(
             names = "--dry-run",
@@ -49,6 +51,9 @@ public final class DryRunOptions {
         if (isDryRun) {
             plan.effects().get().forEach(effect -> System.err.println(effect.text()));
         }
+        if (isInteractive()) {
+            ask(plan.effects().get().stream().map(Effect::text).toList());
+        }
         show(plan.id());
         return !isDryRun;
     }
@@ -62,6 +67,20 @@ public final class DryRunOptions {
                     option, Shell.quote(position), plan.id());
         }
         return isApplied;
+    }
+
+    /** Whether the user must confirm the plan at a prompt. */
+    public boolean isInteractive() {
+        return false;
+    }
+
+    /**
+     * @throws CommandFailure unless the user confirms
+     */
+    void ask(List<String> effects) {}
+
+    boolean hasPlanId() {
+        return confirmedId != null;
     }
 
     void show(String planId) {

@@ -170,7 +170,7 @@ public final class GatewayClient {
     public JsonNode send(DryRunOptions planned, String method, String path, @Nullable Object body)
             throws InterruptedException {
         String query = planned.query();
-        if (query.isEmpty()) {
+        if (query.isEmpty() && !planned.isInteractive()) {
             return send(method, path.startsWith("/") ? path : clusterPath() + "/" + path, body);
         }
         // Gateways without the alias also ignore dry_run, and would apply the request.
@@ -183,15 +183,24 @@ public final class GatewayClient {
             throw new CommandFailure(
                     "The gateway at "
                             + url()
-                            + " does not support --dry-run and --plan-id. Upgrade it first.");
+                            + " does not support --dry-run and --plan-id. Upgrade it first."
+                            + (planned.isInteractive()
+                                    ? " To delete without seeing the plan, add --yes."
+                                    : ""));
         }
-        JsonNode response =
-                send(
-                        method,
-                        (path.startsWith("/") ? path : LOCAL + "/" + path)
-                                + (path.contains("?") ? "&" : "?")
-                                + query,
-                        body);
+        String prefix =
+                (path.startsWith("/") ? path : LOCAL + "/" + path)
+                        + (path.contains("?") ? "&" : "?");
+        if (planned.isInteractive()) {
+            JsonNode plan = send(method, prefix + "dry_run=true", body);
+            planned.ask(
+                    plan.path("effects")
+                            .valueStream()
+                            .map(each -> each.path("text").asString(""))
+                            .toList());
+            query = "plan_id=" + encoded(plan.path("plan_id").asString(""));
+        }
+        JsonNode response = send(method, prefix + query, body);
         planned.show(response.path("plan_id").asString(""));
         return response;
     }

@@ -1,16 +1,22 @@
 package io.taffrail.cli.command;
 
+import io.taffrail.plan.Plan;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.core.PrettyPrinter;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
@@ -49,6 +55,18 @@ public final class Output {
         return format == Format.json;
     }
 
+    /** Whether a person reads the output, so that it can be more detailed than scripts expect. */
+    public boolean isForTerminal() {
+        return !isJson() && Terminal.isInteractive();
+    }
+
+    /** Prints a line that only the text format has. */
+    public void note(String text) {
+        if (!isJson()) {
+            System.out.println(text);
+        }
+    }
+
     /** Prints one result in the selected format. */
     public void print(Object json, String text) {
         System.out.println(isJson() ? JSON.writeValueAsString(json) : text);
@@ -65,6 +83,44 @@ public final class Output {
 
     public static <T> Column<T> column(String header, Function<T, Object> value) {
         return new Column<>(header, value);
+    }
+
+    /**
+     * Columns for the fields of JSON objects.
+     *
+     * @param pointers JSON pointers without their first slash
+     */
+    public static List<Column<JsonNode>> fields(String... pointers) {
+        return Stream.of(pointers)
+                .map(each ->
+                        Output.<JsonNode>column(
+                                each.replaceFirst(".*/", "")
+                                        .replace('_', ' ')
+                                        .toUpperCase(Locale.ROOT),
+                                row -> text(row.at("/" + each))))
+                .toList();
+    }
+
+    /** Replaces control characters, which a terminal would interpret. */
+    public static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
+    }
+
+    /** A printable value, or a dash if there is none. */
+    public static String text(JsonNode value) {
+        return value.isNull() || value.isMissingNode() ? "-" : printable(value.asString(""));
+    }
+
+    /** A JSON object from alternating field names and values. */
+    public static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
+        return Plan.target(namesAndValues);
+    }
+
+    /** The text of {@link #lines}. */
+    public static String linesOf(Map<String, ?> values) {
+        return values.entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue())
+                .collect(Collectors.joining("\n"));
     }
 
     public static void json(Object value) {

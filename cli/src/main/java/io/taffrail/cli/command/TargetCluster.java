@@ -36,7 +36,7 @@ public final class TargetCluster {
             names = {"-b", "--brokers"},
             paramLabel = "HOST:PORT",
             description =
-                    "Bootstrap servers (default: $TAFFRAIL_BROKERS, bootstrap.servers of the client configuration, the brokers of the specified gateway, or "
+                    "Bootstrap servers (default: $TAFFRAIL_BROKERS, the profile, bootstrap.servers of the client configuration, the brokers of the specified gateway, or "
                             + DEFAULT_BROKERS
                             + ").")
     private @Nullable String brokersOption;
@@ -45,7 +45,7 @@ public final class TargetCluster {
             names = "--http",
             paramLabel = "URL",
             description =
-                    "The HTTP URL of a gateway (default: $TAFFRAIL_HTTP, or port 8080 of the first bootstrap server if it belongs to the same cluster).")
+                    "The HTTP URL of a gateway (default: $TAFFRAIL_HTTP, the profile, or port 8080 of the first bootstrap server if it belongs to the same cluster).")
     private @Nullable String httpOption;
 
     private final Function<String, @Nullable String> environment;
@@ -59,7 +59,7 @@ public final class TargetCluster {
     private Optional<String> gatewayUrl = Optional.empty();
 
     public TargetCluster() {
-        this(System::getenv);
+        this(name -> CommandConfig.current().variable(name));
     }
 
     TargetCluster(Function<String, @Nullable String> environment) {
@@ -96,6 +96,17 @@ public final class TargetCluster {
 
     private static String urlOf(String host) {
         return (CommandConfig.current().isEncrypted() ? "https://" : "http://") + host + ":8080";
+    }
+
+    /** The address that selects the cluster, given these options. */
+    static String address(@Nullable String brokersOption, @Nullable String httpOption) {
+        var cluster = new TargetCluster();
+        cluster.brokersOption = brokersOption;
+        cluster.httpOption = httpOption;
+        return (cluster.http().rank().compareTo(cluster.kafka().rank()) > 0
+                        ? cluster.http()
+                        : cluster.kafka())
+                .text();
     }
 
     /** Whether the user has specified a cluster in any way. */

@@ -49,9 +49,8 @@ public final class ConnectClient {
     @Option(
             names = "--connect",
             paramLabel = "URL",
-            defaultValue = "${env:TAFFRAIL_CONNECT}",
             description =
-                    "The URL of a Kafka Connect worker (default: $TAFFRAIL_CONNECT, or"
+                    "The URL of a Kafka Connect worker (default: $TAFFRAIL_CONNECT, the profile, or"
                             + " "
                             + DEFAULT_URL
                             + " if it belongs to the same cluster).")
@@ -66,8 +65,13 @@ public final class ConnectClient {
                             + " omitted.")
     private @Nullable String user;
 
+    private @Nullable String specifiedUrl() {
+        String specified = url == null ? CommandConfig.current().variable("TAFFRAIL_CONNECT") : url;
+        return specified == null || specified.isBlank() ? null : specified;
+    }
+
     String url() {
-        return Objects.requireNonNullElse(url, DEFAULT_URL).replaceFirst("/$", "");
+        return Objects.requireNonNullElse(specifiedUrl(), DEFAULT_URL).replaceFirst("/$", "");
     }
 
     /**
@@ -75,7 +79,7 @@ public final class ConnectClient {
      * any.
      */
     private void resolveUrl() throws InterruptedException {
-        if (url != null && !url.isBlank()) {
+        if (specifiedUrl() != null) {
             return;
         }
         url = DEFAULT_URL;
@@ -124,7 +128,7 @@ public final class ConnectClient {
             request = HttpRequest.newBuilder(URI.create(url() + path));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(
-                    "--connect " + url + " is not a valid URL. Use http://HOST:PORT.");
+                    "--connect " + url() + " is not a valid URL. Use http://HOST:PORT.");
         }
         authorization().ifPresent(known -> request.header("Authorization", known));
         return request.header("Accept", "application/json")

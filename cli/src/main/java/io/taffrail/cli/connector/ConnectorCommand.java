@@ -2,6 +2,7 @@ package io.taffrail.cli.connector;
 
 import static io.taffrail.cli.command.Output.column;
 
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Shell;
@@ -151,7 +152,7 @@ public final class ConnectorCommand {
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
-            @Mixin DryRunOptions planned)
+            @Mixin DeletionOptions planned)
             throws InterruptedException {
 
         return change(connect, as, names, planned, new Change("DELETE", "", "delete", "deleted"));
@@ -173,6 +174,9 @@ public final class ConnectorCommand {
         // All names are checked before the first one is changed.
         for (String name : names) {
             connectors.status(name);
+        }
+        if (planned.isInteractive()) {
+            System.err.println("The Kafka Connect worker is " + connect.url() + ".");
         }
         boolean dryRun = !planned.confirm(connectors.plan(change.planned(), names));
         for (String name : names) {

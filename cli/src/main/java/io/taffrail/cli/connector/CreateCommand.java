@@ -5,6 +5,7 @@ import static io.taffrail.cli.command.Output.column;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Units;
 import io.taffrail.cli.connector.Connectors.Validation;
 import io.taffrail.plan.ConnectorSecrets;
 import io.taffrail.plan.Plan;
@@ -73,7 +74,7 @@ final class CreateCommand implements Callable<Integer> {
         ConnectorFile file = file();
         String connector = connectorName(file);
         var config = new TreeMap<>(file.config());
-        config.putAll(settings);
+        config.putAll(Units.settings(settings));
         config.put("name", connector);
         InstalledPlugins.of(connect, false).require(config.get("connector.class"));
         var connectors = new Connectors(connect);

@@ -4,7 +4,6 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.connector.ConnectorStatus.Part;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -47,21 +46,22 @@ final class RestartCommand implements Callable<Integer> {
                 && !chosen.isEmpty()) {
             connect.send("POST", Connectors.path(name) + restartPath(), null);
         }
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, Object>();
-            json.put("connector", name);
-            json.put("restarted", chosen);
-            json.put("dry_run", planned.isDryRun());
-            Output.json(planned.json(json));
-        } else if (chosen.isEmpty()) {
-            System.out.println(name + " has no failures to restart");
-        } else {
-            System.out.printf(
-                    "%s %s: %s%n",
-                    planned.isDryRun() ? "would restart" : "restarted",
-                    name,
-                    String.join(", ", chosen));
-        }
+        as.print(
+                planned.json(
+                        Output.object(
+                                "connector",
+                                name,
+                                "restarted",
+                                chosen,
+                                "dry_run",
+                                planned.isDryRun())),
+                chosen.isEmpty()
+                        ? name + " has no failures to restart"
+                        : "%s %s: %s"
+                                .formatted(
+                                        planned.isDryRun() ? "would restart" : "restarted",
+                                        name,
+                                        String.join(", ", chosen)));
         return 0;
     }
 

@@ -6,12 +6,11 @@ import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.doctor.StepResult.Outcome;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.requests.MetadataResponse;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,19 +87,19 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private boolean report(StepResult finding) {
         findings.add(finding);
-        if (as.isJson()) {
-            var line = new LinkedHashMap<String, @Nullable Object>();
-            line.put("step", finding.step());
-            line.put("outcome", finding.outcome().name().toLowerCase(java.util.Locale.ROOT));
-            line.put("text", finding.text());
-            line.put("remedy", finding.remedy());
-            Output.json(line);
-        } else {
-            System.out.printf(
-                    "%s %s: %s%n", finding.outcome().sign(), finding.step(), finding.text());
-            if (finding.remedy() != null) {
-                System.out.println("    → " + finding.remedy());
-            }
+        as.print(
+                Output.object(
+                        "step",
+                        finding.step(),
+                        "outcome",
+                        finding.outcome().name().toLowerCase(Locale.ROOT),
+                        "text",
+                        finding.text(),
+                        "remedy",
+                        finding.remedy()),
+                "%s %s: %s".formatted(finding.outcome().sign(), finding.step(), finding.text()));
+        if (finding.remedy() != null) {
+            as.note("    → " + finding.remedy());
         }
         return finding.outcome() == Outcome.OK;
     }

@@ -108,12 +108,6 @@ public final class EventsCommand implements Callable<Integer> {
 
     private void print(JsonNode event) {
         String time = Instant.ofEpochMilli(event.path("timeMs").asLong(0)).toString();
-        if (!as.isJson()) {
-            System.out.printf(
-                    "%-24s  %s, by %s%n",
-                    time, event.path("text").asString(""), event.path("who").asString("-"));
-            return;
-        }
         var line = new LinkedHashMap<String, @Nullable Object>();
         line.put("index", index(event));
         line.put("time", time);
@@ -121,7 +115,13 @@ public final class EventsCommand implements Callable<Integer> {
                 List.of("type", "kind", "subject", "who", "why", "before", "after", "text")) {
             line.put(name, event.get(name));
         }
-        Output.json(line);
+        as.print(
+                line,
+                "%-24s %s, by %s"
+                        .formatted(
+                                time,
+                                event.path("text").asString(""),
+                                event.path("who").asString("-")));
     }
 
     private static long index(JsonNode event) {

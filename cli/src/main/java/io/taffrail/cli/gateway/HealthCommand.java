@@ -5,8 +5,8 @@ import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,31 +42,24 @@ public final class HealthCommand implements Callable<Integer> {
         List<String> sentences = new ArrayList<>();
         health.path("sentences").forEach(each -> sentences.add(each.asString("")));
         JsonNode tolerance = faultTolerance();
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, Object>();
-            json.put("level", level);
-            json.put("sentences", sentences);
-            if (tolerance != null) {
-                json.put("survives_node_loss", tolerance.path("survives_node_loss"));
-                json.put("risks", tolerance.path("risks"));
-            }
-            Output.json(json);
-        } else {
-            System.out.println(level + ": " + String.join("; ", sentences));
-            System.out.println(
-                    "survives the loss of a node: "
-                            + (tolerance == null
-                                    ? "unknown"
-                                    : tolerance.path("risks").isEmpty() ? "yes" : "no"));
-            if (tolerance != null) {
-                tolerance
-                        .path("risks")
-                        .forEach(risk ->
-                                System.out.println(
-                                        "  "
-                                                + risk.path("problem").asString()
-                                                + ": "
-                                                + risk.path("remedy").asString()));
+        Map<String, @Nullable Object> json = Output.object("level", level, "sentences", sentences);
+        if (tolerance != null) {
+            json.put("survives_node_loss", tolerance.path("survives_node_loss"));
+            json.put("risks", tolerance.path("risks"));
+        }
+        as.print(json, level + ": " + String.join("; ", sentences));
+        as.note(
+                "survives the loss of a node: "
+                        + (tolerance == null
+                                ? "unknown"
+                                : tolerance.path("risks").isEmpty() ? "yes" : "no"));
+        if (tolerance != null) {
+            for (JsonNode risk : tolerance.path("risks")) {
+                as.note(
+                        "  "
+                                + risk.path("problem").asString()
+                                + ": "
+                                + risk.path("remedy").asString());
             }
         }
         boolean isHealthy = level.equals(OK) || (onlyBad && !level.equals(BAD));

@@ -1,15 +1,19 @@
 package io.taffrail.cli.gateway;
 
+import static io.taffrail.cli.command.Output.text;
+
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,13 +51,6 @@ public final class QueueAdminCommand {
         JsonNode describe() throws InterruptedException {
             return on.gateway().send("GET", path(), null);
         }
-
-        Map<String, @Nullable Object> json() {
-            var json = new LinkedHashMap<String, @Nullable Object>();
-            json.put("topic", topic);
-            json.put("group", group);
-            return json;
-        }
     }
 
     @Command(
@@ -72,11 +69,7 @@ public final class QueueAdminCommand {
         String path = "/topics/" + (topic == null ? "*" : GatewayClient.encoded(topic)) + "/queues";
         List<JsonNode> queues =
                 on.gateway().send("GET", path, null).path("queues").valueStream().toList();
-        if (as.isJson()) {
-            Output.jsonLines(queues);
-        } else {
-            table(queues, "topic", "group", "paused");
-        }
+        as.list(queues, queue -> queue, columns("topic", "group", "paused"));
         return 0;
     }
 
@@ -98,7 +91,7 @@ public final class QueueAdminCommand {
         }
         Output.lines(lines);
         List<JsonNode> partitions = queue.path("partitions").valueStream().toList();
-        table(partitions, "partition", "start_offset");
+        Output.tableOf(partitions, columns("partition", "start_offset"));
         for (JsonNode each : partitions) {
             if (each.hasNonNull("problem")) {
                 System.out.printf(
@@ -111,18 +104,12 @@ public final class QueueAdminCommand {
 
     @Command(
             name = "create",
-            description = "Create a queue that starts at the earliest record, unless it exists.",
+            description =
+                    "Create a queue, unless it exists. By default, it starts at the earliest record.",
             mixinStandardHelpOptions = true)
-    int create(
-            @Mixin Target target,
-            @Option(
-                            names = {"-c", "--config"},
-                            paramLabel = "NAME=VALUE",
-                            description = "A setting of the group, for all its topics. Repeatable.")
-                    @Nullable Map<String, String> configs,
-            @Mixin DryRunOptions planned)
+    int create(@Mixin Target target, @Mixin QueueSettings settings, @Mixin DryRunOptions planned)
             throws InterruptedException {
-        Object body = Map.of("configs", configs == null ? Map.of() : configs);
+        Object body = Map.of("configs", settings.configs());
         return change(target, planned, "PUT", body, "create", "created");
     }
 
@@ -144,10 +131,7 @@ public final class QueueAdminCommand {
                     @Nullable List<String> unset,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
-        var changes = new LinkedHashMap<String, @Nullable Object>();
-        if (configs != null) {
-            changes.putAll(configs);
-        }
+        var changes = new LinkedHashMap<String, @Nullable Object>(Units.settings(configs));
         for (String name : unset == null ? List.<String>of() : unset) {
             if (changes.put(name, null) != null) {
                 throw new CommandFailure(name + " is both set and unset. Specify it once.");
@@ -179,7 +163,7 @@ public final class QueueAdminCommand {
             name = "delete",
             description = "Delete a group's progress in a topic. The records and settings remain.",
             mixinStandardHelpOptions = true)
-    int delete(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
+    int delete(@Mixin Target target, @Mixin DeletionOptions planned) throws InterruptedException {
         return change(target, planned, "DELETE", null, "delete", "deleted");
     }
 
@@ -264,40 +248,39 @@ public final class QueueAdminCommand {
         JsonNode response = target.on.gateway().send(planned, method, target.path(), body);
         List<JsonNode> changes =
                 response.path("targets").valueStream().filter(each -> each.has("name")).toList();
-        if (target.as.isJson()) {
-            Map<String, @Nullable Object> json = target.json();
-            json.put("dry_run", planned.isDryRun());
-            if (planned.isDryRun()) {
-                json.put("changes", changes);
-            }
-            Output.json(planned.json(json));
-            return 0;
+        Map<String, @Nullable Object> json =
+                Output.object(
+                        "topic",
+                        target.topic,
+                        "group",
+                        target.group,
+                        "dry_run",
+                        planned.isDryRun());
+        if (planned.isDryRun()) {
+            json.put("changes", changes);
         }
-        System.out.printf(
-                "%s queue %s on topic %s%n",
-                planned.isDryRun() ? "would " + verb : pastTense, target.group, target.topic);
-        for (JsonNode each : changes) {
-            System.out.printf(
-                    "%s: %s -> %s%n",
-                    text(each.path("name")), text(each.path("before")), text(each.path("after")));
-        }
+        target.as.print(
+                planned.json(json),
+                "%s queue %s on topic %s"
+                        .formatted(
+                                planned.isDryRun() ? "would " + verb : pastTense,
+                                target.group,
+                                target.topic));
+        changes.forEach(each -> target.as.note(change(each)));
         return 0;
     }
 
-    private static void table(List<JsonNode> rows, String... firstFields) {
-        List<String> fields = new ArrayList<>(List.of(firstFields));
-        fields.addAll(COUNTS);
-        Output.table(
-                fields.stream()
-                        .map(each -> each.replace('_', ' ').toUpperCase(Locale.ROOT))
-                        .toList(),
-                rows.stream()
-                        .map(row -> fields.stream().map(field -> text(row.path(field))).toList())
-                        .toList());
+    /** A setting in a plan, with its old and new values. */
+    static String change(JsonNode setting) {
+        return "%s: %s -> %s"
+                .formatted(
+                        text(setting.path("name")),
+                        text(setting.path("before")),
+                        text(setting.path("after")));
     }
 
-    /** A group id can contain control characters, which a terminal would interpret. */
-    private static String text(JsonNode value) {
-        return value.isNull() ? "-" : value.asString("").replaceAll("\\p{Cc}", "?");
+    private static List<Output.Column<JsonNode>> columns(String... firstFields) {
+        return Output.fields(
+                Stream.concat(Stream.of(firstFields), COUNTS.stream()).toArray(String[]::new));
     }
 }

@@ -5,18 +5,16 @@ import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
+import io.taffrail.cli.command.Units;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -32,9 +30,6 @@ final class ReplicaMoves {
 
     /** Consecutive polls that may fail while a gateway or the active controller changes. */
     private static final int FAILURES_MAX = 30;
-
-    private static final Pattern RATE =
-            Pattern.compile("(?i)(\\d{1,9}(?:\\.\\d+)?) ?([kmg]?)b?(/s)?");
 
     @Mixin final TargetCluster on = new TargetCluster();
     @Mixin final Output as = new Output();
@@ -58,24 +53,8 @@ final class ReplicaMoves {
         if (throttle == null) {
             return null;
         }
-        Matcher rate = RATE.matcher(throttle);
-        long bytes =
-                !rate.matches()
-                        ? 0
-                        : (long)
-                                (Double.parseDouble(rate.group(1))
-                                        * Math.pow(
-                                                1_000,
-                                                rate.group(2).isEmpty()
-                                                        ? 0
-                                                        : 1
-                                                                + "kmg"
-                                                                        .indexOf(
-                                                                                rate.group(2)
-                                                                                        .toLowerCase(
-                                                                                                Locale
-                                                                                                        .ROOT))));
-        if (bytes < 1) {
+        Long bytes = Units.bytes(throttle.replaceFirst("(?i)/s$", ""));
+        if (bytes == null || bytes < 1) {
             throw new CommandFailure(
                     "--throttle "
                             + throttle
@@ -162,9 +141,7 @@ final class ReplicaMoves {
     }
 
     void report(String result) {
-        if (!as.isJson()) {
-            System.out.println(result);
-        }
+        as.note(result);
     }
 
     static boolean isInProgress(JsonNode progress) {

@@ -3,6 +3,7 @@ package io.taffrail.cli.gateway;
 import static io.taffrail.cli.command.Output.column;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
@@ -102,13 +103,14 @@ public final class StrayCommand {
         JsonNode adoption = gateway.send(planned, "POST", "stray-logs:adopt", selection);
         String name = adoption.path("topic_name").asString("");
         int created = adoption.path("created_partitions_count").asInt(0);
-        if (created > 0 && !as.isJson()) {
-            System.out.printf(
-                    "%s topic %s with %d %s, one replica and retention.ms=-1%n",
-                    dryRun ? "would create" : "created",
-                    name,
-                    created,
-                    created == 1 ? "partition" : "partitions");
+        if (created > 0) {
+            as.note(
+                    "%s topic %s with %d %s, one replica and retention.ms=-1"
+                            .formatted(
+                                    dryRun ? "would create" : "created",
+                                    name,
+                                    created,
+                                    created == 1 ? "partition" : "partitions"));
         }
         for (JsonNode log : adoption.path("data")) {
             var json = new LinkedHashMap<String, Object>();
@@ -150,7 +152,7 @@ public final class StrayCommand {
                             paramLabel = "PATH",
                             description = "The path that `stray list` shows.")
                     String path,
-            @Mixin DryRunOptions planned)
+            @Mixin DeletionOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
         GatewayClient gateway = on.gateway();
@@ -161,15 +163,16 @@ public final class StrayCommand {
                                 "stray-logs:remove",
                                 Map.of("broker_id", broker, "path", path))
                         .path("log");
-        if (as.isJson()) {
-            Map<String, Object> json = json(log);
-            json.put("dry_run", dryRun);
-            Output.json(planned.json(json));
-        } else {
-            System.out.printf(
-                    "%s %s on broker %d (%s)%n",
-                    dryRun ? "would remove" : "removed", text(log, "path"), broker, size(log));
-        }
+        Map<String, Object> json = json(log);
+        json.put("dry_run", dryRun);
+        as.print(
+                planned.json(json),
+                "%s %s on broker %d (%s)"
+                        .formatted(
+                                dryRun ? "would remove" : "removed",
+                                text(log, "path"),
+                                broker,
+                                size(log)));
         return 0;
     }
 

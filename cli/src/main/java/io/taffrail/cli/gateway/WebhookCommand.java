@@ -1,6 +1,9 @@
 package io.taffrail.cli.gateway;
 
+import static io.taffrail.cli.command.Output.text;
+
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.DryRunOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
@@ -12,7 +15,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -121,17 +123,13 @@ public final class WebhookCommand {
                             description =
                                     "The maximum number of requests in flight (32 for a new webhook).")
                     @Nullable Integer concurrency,
-            @Option(
-                            names = {"-c", "--config"},
-                            paramLabel = "NAME=VALUE",
-                            description = "A setting of the webhook's queue. Repeatable.")
-                    @Nullable Map<String, String> configs,
+            @Mixin QueueSettings settings,
             @Mixin OwnSecret secret,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
         Map<String, Object> body = secret.body();
         body.put("url", url);
-        body.put("configs", configs == null ? Map.of() : configs);
+        body.put("configs", settings.configs());
         if (concurrency != null) {
             body.put("concurrency", concurrency);
         }
@@ -166,7 +164,7 @@ public final class WebhookCommand {
             name = "delete",
             description = "Delete a webhook with its progress and settings.",
             mixinStandardHelpOptions = true)
-    int delete(@Mixin Target target, @Mixin DryRunOptions planned) throws InterruptedException {
+    int delete(@Mixin Target target, @Mixin DeletionOptions planned) throws InterruptedException {
         JsonNode response = target.on.gateway().send(planned, "DELETE", target.path(), null);
         return report(target, planned, response, "delete", "deleted");
     }
@@ -210,72 +208,43 @@ public final class WebhookCommand {
             String pastTense) {
         List<JsonNode> changes =
                 response.path("targets").valueStream().filter(each -> each.has("name")).toList();
-        if (target.as.isJson()) {
-            var json = new LinkedHashMap<String, @Nullable Object>();
-            json.put("topic", target.topic);
-            json.put("name", target.name);
-            json.put("dry_run", planned.isDryRun());
-            if (planned.isDryRun()) {
-                json.put("changes", changes);
-            } else if (response.has("secret")) {
-                json.put("secret", response.get("secret"));
-            }
-            Output.json(planned.json(json));
-            return 0;
+        Map<String, @Nullable Object> json =
+                Output.object(
+                        "topic", target.topic, "name", target.name, "dry_run", planned.isDryRun());
+        if (planned.isDryRun()) {
+            json.put("changes", changes);
+        } else if (response.has("secret")) {
+            json.put("secret", response.get("secret"));
         }
-        System.out.printf(
-                "%s webhook %s on topic %s%n",
-                planned.isDryRun() ? "would " + verb : pastTense, target.name, target.topic);
-        for (JsonNode each : changes) {
-            System.out.printf(
-                    "%s: %s -> %s%n",
-                    text(each.path("name")), text(each.path("before")), text(each.path("after")));
-        }
+        target.as.print(
+                planned.json(json),
+                "%s webhook %s on topic %s"
+                        .formatted(
+                                planned.isDryRun() ? "would " + verb : pastTense,
+                                target.name,
+                                target.topic));
+        changes.forEach(each -> target.as.note(QueueAdminCommand.change(each)));
         if (response.has("secret")) {
-            System.out.println("secret: " + text(response.get("secret")));
+            target.as.note("secret: " + text(response.get("secret")));
         }
         return 0;
     }
 
     /** JSON output has only the first object, which contains the others. */
     private static void print(Output as, JsonNode... objects) {
-        if (as.isJson()) {
-            Output.json(objects[0]);
-            return;
-        }
+
         var lines = new LinkedHashMap<String, String>();
         Stream.of(objects)
                 .flatMap(JsonNode::propertyStream)
                 .filter(each -> each.getValue().isValueNode())
                 .forEach(each -> lines.putIfAbsent(each.getKey(), text(each.getValue())));
-        Output.lines(lines);
+        as.print(objects[0], Output.linesOf(lines));
     }
 
     /**
      * @param columns JSON pointers without their first slash
      */
     private static void table(Output as, JsonNode rows, String... columns) {
-        if (as.isJson()) {
-            Output.jsonLines(rows.valueStream().toList());
-            return;
-        }
-        Output.table(
-                Stream.of(columns)
-                        .map(each ->
-                                each.replaceFirst(".*/", "")
-                                        .replace('_', ' ')
-                                        .toUpperCase(Locale.ROOT))
-                        .toList(),
-                rows.valueStream()
-                        .map(row ->
-                                Stream.of(columns).map(each -> text(row.at("/" + each))).toList())
-                        .toList());
-    }
-
-    /** An endpoint's response can contain control characters, which a terminal would interpret. */
-    private static String text(JsonNode value) {
-        return value.isNull() || value.isMissingNode()
-                ? "-"
-                : value.asString("").replaceAll("\\p{Cc}", "?");
+        as.list(rows.valueStream().toList(), row -> row, Output.fields(columns));
     }
 }

@@ -6,7 +6,6 @@ import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -83,17 +82,20 @@ final class ConfigCommand implements Callable<Integer> {
                 wanted != null && planned.isDryRun()
                         ? expected(registry, subject, wanted)
                         : registry.level(subject);
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, @Nullable Object>();
-            json.put("subject", subject);
-            json.put("compatibility", after);
-            json.put("before", before);
-            json.put("dry_run", planned.isDryRun());
-            Output.json(planned.json(json));
-        } else {
-            String of = subject == null ? "default" : subject;
-            System.out.println(of + ": " + (wanted == null ? before : change(before, after)));
-        }
+        as.print(
+                planned.json(
+                        Output.object(
+                                "subject",
+                                subject,
+                                "compatibility",
+                                after,
+                                "before",
+                                before,
+                                "dry_run",
+                                planned.isDryRun())),
+                (subject == null ? "default" : subject)
+                        + ": "
+                        + (wanted == null ? before : change(before, after)));
         return 0;
     }
 

@@ -1,7 +1,7 @@
 package io.taffrail.cli.registry;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.DryRunOptions;
+import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
@@ -47,7 +47,7 @@ final class DeleteCommand implements Callable<Integer> {
             description = "Permanently delete a subject or version that is already soft-deleted.")
     private boolean permanent;
 
-    @Mixin private DryRunOptions planned = new DryRunOptions();
+    @Mixin private DeletionOptions planned = new DeletionOptions();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -56,20 +56,18 @@ final class DeleteCommand implements Callable<Integer> {
         List<JsonNode> versions = chosen.stream().map(each -> each.path("version")).toList();
         List<JsonNode> ids = chosen.stream().map(each -> each.path("id")).toList();
         requireUnused(registry, versions);
-        registry.delete(planned, subject, version, permanent);
+        String consequence =
+                "records with schema id "
+                        + RegistryClient.numbers(ids)
+                        + (permanent
+                                ? " can no longer be decoded, unless another subject uses the same schema"
+                                : " remain readable");
         String what = subject + " version " + RegistryClient.numbers(versions);
-        if (!as.isJson()) {
-            System.out.println(
-                    permanent
-                            ? "records with schema id "
-                                    + RegistryClient.numbers(ids)
-                                    + " can no longer be decoded, unless another subject uses"
-                                    + " the same schema"
-                            : "records with schema id "
-                                    + RegistryClient.numbers(ids)
-                                    + " remain readable");
+        if (planned.isInteractive()) {
+            System.err.println("After the deletion of " + what + ", " + consequence + ".");
         }
-
+        registry.delete(planned, subject, version, permanent);
+        as.note(consequence);
         var json = new LinkedHashMap<String, Object>();
         json.put("subject", subject);
         json.put("versions", versions);

@@ -1,5 +1,7 @@
 package io.taffrail.cli.registry;
 
+import static io.taffrail.cli.command.Output.column;
+
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
@@ -9,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,36 +42,18 @@ public final class SchemaCommand {
             throws InterruptedException {
         GatewayClient gateway = on.gateway();
         List<JsonNode> subjects = new RegistryClient(gateway).subjects(deleted);
-        if (as.isJson()) {
-            Output.jsonLines(subjects.stream().map(SchemaCommand::json).toList());
-            return 0;
+        List<Output.Column<JsonNode>> columns =
+                new ArrayList<>(Output.fields("subject", "version", "id"));
+        columns.add(column("TYPE", RegistryClient::type));
+        columns.addAll(Output.fields("compatibility"));
+        if (deleted) {
+            columns.add(
+                    column(
+                            "STATE",
+                            each -> each.path("deleted").asBoolean(false) ? "deleted" : "-"));
         }
-        List<String> header = List.of("SUBJECT", "VERSION", "ID", "TYPE", "COMPATIBILITY");
-        Output.table(
-                deleted ? with(header, "STATE") : header,
-                subjects.stream()
-                        .map(each -> deleted ? with(row(each), state(each)) : row(each))
-                        .toList());
+        as.list(subjects, SchemaCommand::json, columns);
         return 0;
-    }
-
-    private static List<String> row(JsonNode subject) {
-        return List.of(
-                subject.path("subject").asString(""),
-                subject.path("version").asString(""),
-                subject.path("id").asString(""),
-                RegistryClient.type(subject),
-                subject.path("compatibility").asString(""));
-    }
-
-    private static List<String> with(List<String> cells, String last) {
-        List<String> all = new ArrayList<>(cells);
-        all.add(last);
-        return all;
-    }
-
-    private static String state(JsonNode subject) {
-        return subject.path("deleted").asBoolean(false) ? "deleted" : "-";
     }
 
     private static Map<String, Object> json(JsonNode subject) {
@@ -137,27 +120,28 @@ public final class SchemaCommand {
         } else if (!dryRun) {
             registered = registry.register(given.subject(), schema);
         }
-        if (as.isJson()) {
-            var json = new LinkedHashMap<String, @Nullable Object>();
-            json.put("subject", given.subject());
-            json.put("version", registered == null ? null : registered.path("version"));
-            json.put("id", registered == null ? null : registered.path("id"));
-            json.put("type", schema.get("schemaType"));
-            json.put("new", result.known().isEmpty());
-            json.put("dry_run", dryRun);
-            Output.json(json);
-        } else if (registered == null) {
-            System.out.println("would register a new version of " + given.subject());
-        } else if (result.known().isPresent()) {
-            System.out.println(registered(result, registered));
-        } else {
-            System.out.println(
-                    "registered %s version %s, id %s"
-                            .formatted(
-                                    given.subject(),
-                                    registered.path("version").asString(""),
-                                    registered.path("id").asString("")));
-        }
+        JsonNode version = registered == null ? null : registered.path("version");
+        JsonNode id = registered == null ? null : registered.path("id");
+        as.print(
+                Output.object(
+                        "subject",
+                        given.subject(),
+                        "version",
+                        version,
+                        "id",
+                        id,
+                        "type",
+                        schema.get("schemaType"),
+                        "new",
+                        result.known().isEmpty(),
+                        "dry_run",
+                        dryRun),
+                registered == null
+                        ? "would register a new version of " + given.subject()
+                        : result.known().isPresent()
+                                ? registered(result, registered)
+                                : "registered %s version %s, id %s"
+                                        .formatted(given.subject(), version, id));
         return 0;
     }
 }

@@ -18,11 +18,12 @@ import tools.jackson.databind.json.JsonMapper;
  * Decodes keys and values that have a schema to JSON or text.
  *
  * @param isForInput whether to quote strings that {@code produce} would otherwise misread
+ * @param isForTerminal whether to show dates and times as text
  */
-public record SchemaDecoder(ClusterSchemas schemas, boolean isForInput) {
+public record SchemaDecoder(ClusterSchemas schemas, boolean isForInput, boolean isForTerminal) {
 
     public SchemaDecoder(ClusterSchemas schemas) {
-        this(schemas, false);
+        this(schemas, false, false);
     }
 
     /** Returns the record with its key and value decoded, and all other fields unchanged. */
@@ -80,7 +81,10 @@ public record SchemaDecoder(ClusterSchemas schemas, boolean isForInput) {
         byte[] payload = header == null ? data : header.payload(data, 0, data.length);
         int from = header == null ? SchemaIdPrefix.SIZE_BYTES : 0;
         try {
-            byte[] json = schema.codec().decode(payload, from, payload.length, Unions.PLAIN);
+            byte[] json =
+                    isForTerminal
+                            ? schema.codec().display(payload, from, payload.length)
+                            : schema.codec().decode(payload, from, payload.length, Unions.PLAIN);
             if (json.length == 0 || json[0] != '"') {
                 return json;
             }

@@ -105,15 +105,15 @@ public final class SecureCommand implements Callable<Integer> {
                 SecuredDirectory.delete(staging);
             }
         }
-        if (as.isJson()) {
-            Output.json(
-                    Map.of(
-                            "user", admin,
-                            "password", password,
-                            "clients", directory.clientConfig().toString()));
-        } else {
-            System.out.print(directory.instructions(admin, password, names.getFirst()));
-        }
+        as.print(
+                Map.of(
+                        "user",
+                        admin,
+                        "password",
+                        password,
+                        "clients",
+                        directory.clientConfig().toString()),
+                directory.instructions(admin, password, names.getFirst()).stripTrailing());
         return 0;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryShare {
 
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,9})([kmg])b?");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,9})([kmg])i?b?");
     private static final long MB = 1 << 20;
     private static final long UNCOUNTED_BYTES = 128 * MB;
     private static final long ENGINE_BYTES_MIN = 128 * MB;

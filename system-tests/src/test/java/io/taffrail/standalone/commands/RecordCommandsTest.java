@@ -151,6 +151,50 @@ class RecordCommandsTest {
                 .contains("was decoded with a schema");
     }
 
+    @Test
+    void theDefaultJsonOfTheHttpApiIsImportedWithTheSameBytes() throws Exception {
+        create(topic, "-p", "1");
+        for (String value :
+                List.of(
+                        "{\"é\": [1.50, \"}\"],\"b\":{}}",
+                        "1.50",
+                        "true",
+                        "[1e2 ]",
+                        "plain é",
+                        "")) {
+            run("", "produce", topic, value, "-k", "7", "-H", "n=1", "-H", "a=[1]");
+        }
+        run("", "produce", topic, "-k", "{\"id\": 1}", "--tombstone");
+        String path = "/topics/" + topic + "/records?from=earliest&to=latest";
+        String page;
+        try (var body = URI.create(node.httpUrl() + path).toURL().openStream()) {
+            page = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+
+        for (var export : Map.of("lines", http(path, null, null), "page", page).entrySet()) {
+            String copy = topic + "-" + export.getKey();
+            create(copy, "-p", "1");
+            assertThat(run(export.getValue(), "produce", copy, "--records").output()).isEmpty();
+            assertThat(stored(copy)).hasSize(7).isEqualTo(stored(topic));
+        }
+    }
+
+    @Test
+    void aRecordThatTheHttpApiHasDecodedIsSerializedWithTheSchemaOfItsNewTopic() throws Exception {
+        String copy = topic + "-copy";
+        String schema = "{'type':'record','name':'R','fields':[{'name':'n','type':'long'}]}";
+        create(topic, copy, "-p", "1");
+        register(topic + "-value", schema);
+        run("{\"n\":7}", "produce", topic);
+        String export = http("/topics/" + topic + "/records?from=earliest&to=latest", null, null);
+
+        assertThat(run(export, "produce", copy, "--records").output())
+                .contains("was decoded with a schema");
+        register(copy + "-value", schema);
+        assertThat(run(export, "produce", copy, "--records").output()).isEmpty();
+        assertThat(stored(copy)).isEqualTo(stored(topic));
+    }
+
     private static byte[] bytes(Random random, int schemaId) {
         byte[] binary = new byte[random.nextInt(40)];
         random.nextBytes(binary);

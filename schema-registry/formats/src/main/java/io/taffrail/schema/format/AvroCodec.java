@@ -115,10 +115,20 @@ final class AvroCodec implements RecordCodec {
 
     @Override
     public byte[] decode(byte[] record, int from, int to, Unions unions) throws SchemaViolation {
-        JsonStreams.Output out = new JsonStreams.Output(to - from);
-        AvroInput in = new AvroInput(record, from, to);
+        return decode(new AvroInput(record, from, to), to - from, unions);
+    }
+
+    @Override
+    public byte[] display(byte[] record, int from, int to) throws SchemaViolation {
+        var in = new AvroInput(record, from, to);
+        in.showsTimes = true;
+        return decode(in, to - from, Unions.PLAIN);
+    }
+
+    private byte[] decode(AvroInput in, int recordBytes, Unions unions) throws SchemaViolation {
+        JsonStreams.Output out = new JsonStreams.Output(recordBytes);
         try (var turn = new LargeRecordLock()) {
-            turn.acquireFor(jsonBytesMax(to - from));
+            turn.acquireFor(jsonBytesMax(recordBytes));
             try (JsonGenerator json = out.generator()) {
                 root(unions).read(in, json);
             }

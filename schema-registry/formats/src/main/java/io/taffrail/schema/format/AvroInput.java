@@ -25,6 +25,9 @@ final class AvroInput {
     private int depth;
     private int emptyItems;
 
+    /** Whether dates and times are written as text. */
+    boolean showsTimes;
+
     AvroInput(byte[] bytes, int from, int to) {
         this.bytes = bytes;
         this.at = from;

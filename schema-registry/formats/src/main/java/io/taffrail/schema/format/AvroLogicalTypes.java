@@ -5,14 +5,18 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +40,14 @@ final class AvroLogicalTypes {
             long parse(String text);
         }
 
+        private final String name;
         private final boolean isInt;
         private final AvroType number;
         private final Parser parser;
         private final String example;
 
-        private Time(boolean isInt, Parser parser, String example) {
+        private Time(String name, boolean isInt, Parser parser, String example) {
+            this.name = name;
             this.isInt = isInt;
             this.number = new AvroBasicTypes.Integral(isInt);
             this.parser = parser;
@@ -59,19 +65,26 @@ final class AvroLogicalTypes {
             String ofDay = "12:30:00" + fraction;
             return switch (name) {
                 case "date" ->
-                        new Time(true, text -> LocalDate.parse(text).toEpochDay(), "2026-01-31");
-                case "time-millis" -> new Time(true, text -> timeOfDay(text, 1_000), ofDay);
-                case "time-micros" -> new Time(false, text -> timeOfDay(text, 1_000_000), ofDay);
-                case "timestamp-millis" -> new Time(false, text -> instant(text, 1_000), moment);
+                        new Time(
+                                name,
+                                true,
+                                text -> LocalDate.parse(text).toEpochDay(),
+                                "2026-01-31");
+                case "time-millis" -> new Time(name, true, text -> timeOfDay(text, 1_000), ofDay);
+                case "time-micros" ->
+                        new Time(name, false, text -> timeOfDay(text, 1_000_000), ofDay);
+                case "timestamp-millis" ->
+                        new Time(name, false, text -> instant(text, 1_000), moment);
                 case "timestamp-micros" ->
-                        new Time(false, text -> instant(text, 1_000_000), moment);
+                        new Time(name, false, text -> instant(text, 1_000_000), moment);
                 case "timestamp-nanos" ->
-                        new Time(false, text -> instant(text, 1_000_000_000), moment);
-                case "local-timestamp-millis" -> new Time(false, text -> local(text, 1_000), local);
+                        new Time(name, false, text -> instant(text, 1_000_000_000), moment);
+                case "local-timestamp-millis" ->
+                        new Time(name, false, text -> local(text, 1_000), local);
                 case "local-timestamp-micros" ->
-                        new Time(false, text -> local(text, 1_000_000), local);
+                        new Time(name, false, text -> local(text, 1_000_000), local);
                 case "local-timestamp-nanos" ->
-                        new Time(false, text -> local(text, 1_000_000_000), local);
+                        new Time(name, false, text -> local(text, 1_000_000_000), local);
                 default -> null;
             };
         }
@@ -128,7 +141,31 @@ final class AvroLogicalTypes {
 
         @Override
         void read(AvroInput in, JsonGenerator json) throws ValueMismatch {
-            number.read(in, json);
+            if (!in.showsTimes) {
+                number.read(in, json);
+                return;
+            }
+            long value = in.readLong();
+            try {
+                json.writeString(text(value));
+            } catch (DateTimeException | ArithmeticException outOfRange) {
+                json.writeNumber(value);
+            }
+        }
+
+        private String text(long value) {
+            if (name.equals("date")) {
+                return LocalDate.ofEpochDay(value).toString();
+            }
+            ChronoUnit unit =
+                    ChronoUnit.valueOf(
+                            name.substring(name.lastIndexOf('-') + 1).toUpperCase(Locale.ROOT));
+            if (name.startsWith("time-")) {
+                return DateTimeFormatter.ISO_LOCAL_TIME.format(
+                        LocalTime.ofNanoOfDay(Duration.of(value, unit).toNanos()));
+            }
+            String instant = Instant.EPOCH.plus(value, unit).toString();
+            return name.startsWith("local-") ? instant.replace("Z", "") : instant;
         }
 
         @Override

@@ -37,6 +37,11 @@ public interface RecordCodec {
     /** The record as JSON on one line. */
     byte[] decode(byte[] record, int from, int to, Unions unions) throws SchemaViolation;
 
+    /** Plain JSON for a person to read, with dates and times in ISO 8601 instead of numbers. */
+    default byte[] display(byte[] record, int from, int to) throws SchemaViolation {
+        return decode(record, from, to, Unions.PLAIN);
+    }
+
     /** Checks an encoded record against the schema. */
     default void validate(byte[] record, int from, int to) throws SchemaViolation {
         decode(record, from, to, Unions.PLAIN);

@@ -8,6 +8,7 @@ import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -23,6 +24,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AvroCodecTest {
+
+    @Test
+    void datesAndTimesAreDisplayedAsTheyAreWritten() throws Exception {
+        String schema =
+                """
+                {"type":"record","name":"R","fields":[
+                 {"name":"a","type":["null",{"type":"int","logicalType":"date"}]},
+                 {"name":"b","type":{"type":"int","logicalType":"time-millis"}},
+                 {"name":"c","type":{"type":"long","logicalType":"timestamp-micros"}},
+                 {"name":"d","type":{"type":"long","logicalType":"local-timestamp-nanos"}}]}
+                """;
+        RecordCodec codec = SchemaParser.parse(SchemaSource.of(SchemaType.AVRO, schema)).codec();
+        byte[] json =
+                """
+                {"a":"2026-12-25","b":"09:30:00.5","c":"1969-12-31T23:59:59.000001Z","d":"2026-01-31T12:30:00"}\
+                """
+                        .getBytes(StandardCharsets.UTF_8);
+        byte[] record = codec.encode(json, 0, json.length, 0);
+
+        assertThat(codec.display(record, 0, record.length)).isEqualTo(json);
+    }
 
     private static final String ORDER =
             """
