@@ -22,7 +22,6 @@ import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
-import org.apache.kafka.common.protocol.types.SchemaException;
 
 /** Converts coordinator responses about groups of either protocol. */
 final class GroupResponseReader {
@@ -98,7 +97,7 @@ final class GroupResponseReader {
                             member.groupInstanceId(),
                             member.clientId(),
                             member.clientHost(),
-                            assigned(member.memberAssignment())));
+                            assigned(group.protocolType(), member.memberAssignment())));
         }
         return CallResult.of(
                 new Description(
@@ -116,15 +115,17 @@ final class GroupResponseReader {
      * Other kinds of groups, such as Connect's, use a different assignment format, and yield no
      * partitions.
      */
-    private static Set<TopicPartition> assigned(byte[] assignment) {
+    static Set<TopicPartition> assigned(String protocolType, byte[] assignment) {
         Set<TopicPartition> assigned = new HashSet<>();
-        if (assignment.length > 0) {
+        if (protocolType.equals(ConsumerProtocol.PROTOCOL_TYPE) && assignment.length > 0) {
             try {
                 ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(assignment))
                         .partitions()
                         .forEach(each ->
                                 assigned.add(new TopicPartition(each.topic(), each.partition())));
-            } catch (SchemaException e) {
+            } catch (RuntimeException e) {
+                // Clients write these bytes, and Kafka's parser has no specific exception for all
+                // errors.
                 return Set.of();
             }
         }
