@@ -68,12 +68,14 @@ final class SeriesRecorder {
         }
     }
 
-    private void groups(GroupSnapshot snapshot) {
+    void groups(GroupSnapshot snapshot) {
         double worst = 0;
         boolean isKnown = true;
+        int seen = 0;
         for (GroupEntry group : snapshot.groups().values()) {
+            // The groups beyond the limit are never measured, and must not blank the chart.
             isKnown &=
-                    !group.isMeasured()
+                    seen++ >= GroupSnapshots.GROUPS_MAX
                             || (group.isComplete()
                                     && group.lags().stream().noneMatch(Lag::isUnmeasured));
             if (group.isComplete()) {
