@@ -62,6 +62,11 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const ofTopic = { create: createTopic, path: (name) => `/topics/${name}/partitions`, state: topicState, remove: deleteTopic };
   const asItIs = () => undefined;
   const queue = (name) => `/topics/${name}/queues/${name}`;
+  const webhook = (name) => `/topics/${name}/webhooks/${name}`;
+  const endpoint = (path) => `http://127.0.0.1:${connectPort}/${path}`;
+  const fill = async (fields) => {
+    for (const [label, text] of Object.entries(fields)) await dialog.getByLabel(new RegExp(`^${label}`)).fill(text);
+  };
   const ofQueue = {
     // A queue whose only record is a dead letter.
     create: async (name) => {
@@ -239,6 +244,20 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     },
     "Table key": ofTableKey,
     "Delete table key": { ...ofTableKey, open: () => press("Change k").then(() => dialog.getByRole("checkbox").check()), change: undefined, remove: undefined },
+    "Create queue": {
+      create: createTopic,
+      path: () => "/queues",
+      open: (name) => press("Create queue").then(() => fill({ Topic: name, Group: name })),
+      state: (name) => read(queue(name), ({ group }) => group),
+      change: (name) => api("PUT", queue(name), {}),
+    },
+    "Create webhook": {
+      create: createTopic,
+      path: () => "/webhooks",
+      open: (name) => press("Create webhook").then(() => fill({ Topic: name, Name: name, URL: endpoint("typed") })),
+      state: (name) => read(webhook(name), (each) => each.url),
+      change: (name) => api("PUT", webhook(name), { url: endpoint("other") }),
+    },
     "Pause queue": { ...ofQueue, open: () => press("Pause"), state: (name) => read(queue(name), ({ paused }) => paused), change: (name) => api("PUT", queue(name), { configs: { "share.paused": true } }) },
     "Redrive queue": { ...ofQueue, open: () => press("Redrive"), state: (name) => read(queue(name), ({ ready }) => ready) },
     "Delete group": {

@@ -7,6 +7,8 @@ export const DESTRUCTIVE = {
   changeBrokerSetting: ["Broker setting"],
   changeCompatibility: ["Change compatibility"],
   changeSetting: ["Topic setting"],
+  createQueue: ["Create queue"],
+  createWebhook: ["Create webhook"],
   deleteGroup: ["Delete group"],
   deleteKey: ["Revoke API key", "Delete table key"],
   deleteRecords: ["Delete records"],

@@ -2,7 +2,8 @@
 // exports the topic given with --export into TOPIC-copy, and produces each record of the topic given with --again again.
 //   node dev/dialogs.mjs --url URL --kafka HOST:PORT --connect-port PORT --hanging URL --spare URL [--export TOPIC --again TOPIC] [--only words]
 // Needs kcat and a disposable cluster: two brokers, an authorizer with ANONYMOUS as a super user, and
-// taffrail.gateway.connect-url=http://127.0.0.1:PORT, where this script acts as the worker.
+// taffrail.gateway.connect-url=http://127.0.0.1:PORT, where this script acts as the worker. The same address must be in
+// taffrail.gateway.webhook-targets.
 // --hanging is the server of HangingProducers.java, and --spare that of DialogsPageTest.java. Prints ✓ or ✕ for each check.
 import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";

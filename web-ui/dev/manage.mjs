@@ -1,11 +1,17 @@
-// Uses only the dashboard to create, copy, change, empty, export and import topics, and to change a broker setting:
-// `node dev/manage.mjs --url http://localhost:8080`. The cluster must have no topics. Exits with status 1 and a
-// screenshot if a step fails, or if axe finds a violation.
+// Uses only the dashboard to create, copy, change, empty, export and import topics, to import CSV, to create a queue and
+// a webhook, and to change a broker setting: `node dev/manage.mjs --url http://localhost:8080`. The cluster must have no
+// topics, and allow webhooks to http://127.0.0.1:*. Exits with status 1 and a screenshot if a step fails, or if axe
+// finds a violation.
+import { createHmac } from "node:crypto";
+import { once } from "node:events";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { chromium } from "playwright-core";
+import { check } from "./scenarios.mjs";
 
 const WAIT_MS = 30_000;
 const at = process.argv.indexOf("--url");
@@ -13,7 +19,7 @@ const url = at < 0 ? "http://localhost:8080" : process.argv[at + 1];
 const file = join(tmpdir(), `topics-${process.pid}.json`);
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core"), "utf8");
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
-const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, bypassCSP: true, reducedMotion: "reduce", acceptDownloads: true });
+const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, bypassCSP: true, reducedMotion: "reduce", acceptDownloads: true, permissions: ["clipboard-read", "clipboard-write"] });
 context.setDefaultTimeout(WAIT_MS);
 const page = await context.newPage();
 const errors = [];
@@ -43,14 +49,14 @@ const STEPS = {
     await dialog().getByLabel(/^Settings/).fill("retention.ms=86400000");
     await isAccessible("the dialog that creates a topic");
     await dialog().getByRole("button", { name: "Create topic" }).click();
-    await page.waitForURL("**/topics/orders/partitions");
+    await page.waitForURL("**/topics/orders/records");
   },
   "another one gets its partitions and settings": async () => {
     await button("Create similar").click();
     await dialog().getByLabel(/^Name/).fill("orders-copy");
     await page.waitForFunction(() => document.querySelector("[role=dialog] textarea")?.value === "retention.ms=86400000");
     await dialog().getByRole("button", { name: "Create topic" }).click();
-    await page.waitForURL("**/topics/orders-copy/partitions");
+    await page.waitForURL("**/topics/orders-copy/records");
     await page.getByText("2 partitions, 1 replica each").waitFor();
   },
   "the create dialog copies one by its name too": async () => {
@@ -65,7 +71,7 @@ const STEPS = {
     await page.getByPlaceholder(/Search pages/).waitFor();
     await page.keyboard.type("orders-c");
     await page.keyboard.press("Enter");
-    await page.waitForURL("**/topics/orders-copy/partitions");
+    await page.waitForURL("**/topics/orders-copy/records");
   },
   "records are counted, and exactly those are deleted": async () => {
     await button("Produce").click();
@@ -107,6 +113,84 @@ const STEPS = {
     await page.goto(`${url}/ui/topics/orders/partitions`);
     await page.getByText("5 partitions, 1 replica each").waitFor();
     await isAccessible("the page of a topic");
+  },
+  "a CSV file in Windows-1252 is previewed with its types, and imported with the suggested schema": async () => {
+    await button("Import CSV").click();
+    await dialog().getByText("Retention deletes these records 1 d after the import").waitFor();
+    await choose("city;amount\nOslo\n");
+    await dialog().getByRole("alert").getByText(/line 2/i).waitFor();
+    await choose(Buffer.from("city;amount;day\r\nZürich;1.250,50;25.12.2026\r\nOslo;9,99;\r\n", "latin1"));
+    await dialog().getByLabel("Key column").fill("city");
+    await dialog().getByRole("row", { name: "day date or null" }).waitFor();
+    await dialog().getByRole("row", { name: '2 Zürich {"city":"Zürich","amount":1250.50,"day":"2026-12-25"}' }).waitFor();
+    await dialog().getByText(/^Suggested schema/).click();
+    await isAccessible("the dialog that imports CSV");
+    await button("Register schema").click();
+    await button("Register").click();
+    await dialog().getByText("The schema orders-value determines the types").waitFor();
+    await button("Import 2 records").click();
+    await page.waitForURL("**/topics/orders/records");
+    await page.locator("main b").getByText("2 records", { exact: true }).waitFor();
+  },
+  "a date is shown as a date, and copied and exported as it is stored": async () => {
+    await page.getByRole("table", { name: "Records" }).getByText('"day":"2026-12-25"').click();
+    const value = page.getByRole("region", { name: "Value" });
+    await value.getByText('"day": "2026-12-25"').waitFor();
+    await value.getByRole("button", { name: "Copy" }).click();
+    await value.getByText("Copied").waitFor();
+    const [download] = await Promise.all([page.waitForEvent("download"), button("Save CSV").click()]);
+    for (const kept of [await page.evaluate(() => navigator.clipboard.readText()), readFileSync(await download.path(), "utf8")]) check(/day"+:20812/.test(kept), `the stored date is not in ${kept}`);
+    await button("Produce again").click();
+    check(/"day": ?20812/.test(await dialog().locator("textarea").inputValue()), "the stored date is not in the form");
+    await page.goto(`${url}/ui/topics/orders/records?filter=2026-12-25`);
+    await page.getByText("This topic stores dates and times as numbers").waitFor();
+  },
+  "a queue is created at the end of its topic, and its name cannot be used again": async () => {
+    await page.goto(`${url}/ui/queues`);
+    const fill = async () => {
+      await button("Create queue").click();
+      await dialog().getByLabel(/^Topic/).fill("orders");
+      await dialog().getByLabel(/^Group/).fill("packers");
+    };
+    await fill();
+    await dialog().getByLabel(/^Settings/).fill("share.ordering=sideways");
+    await dialog().getByRole("alert").getByText("sideways").waitFor();
+    await isAccessible("the dialog that creates a queue");
+    await dialog().getByLabel(/^Settings/).fill("share.ordering=key");
+    await dialog().getByRole("combobox", { name: "Start at" }).selectOption("latest");
+    await dialog().getByRole("button", { name: "Create queue" }).click();
+    await page.getByRole("row", { name: /^packers orders \D+ 0 0 / }).waitFor();
+    await fill();
+    await dialog().getByText("Group packers already has a queue on orders").waitFor();
+  },
+  "a webhook is created, and the secret that is shown once verifies its requests": async () => {
+    const requests = [];
+    const endpoint = createServer(async (request, response) => {
+      requests.push({ headers: request.headers, body: await text(request) });
+      response.end();
+      endpoint.emit("delivered");
+    });
+    await once(endpoint.listen(0, "127.0.0.1").unref(), "listening");
+    await page.goto(`${url}/ui/webhooks`);
+    await button("Create webhook").click();
+    await dialog().getByLabel(/^Topic/).fill("orders");
+    await dialog().getByLabel(/^Name/).fill("billing");
+    await dialog().getByLabel(/^URL/).fill("https://127.0.0.1/orders");
+    await dialog().getByRole("alert").getByText("webhook-targets").waitFor();
+    await dialog().getByLabel(/^URL/).fill(`http://127.0.0.1:${endpoint.address().port}/orders`);
+    await dialog().getByRole("button", { name: "Create webhook" }).click();
+    const shown = page.getByRole("dialog", { name: "Signing secret of billing" });
+    await shown.getByRole("button", { name: "Copy" }).click();
+    await shown.getByText("Copied").waitFor();
+    const secret = await page.evaluate(() => navigator.clipboard.readText());
+    if (requests.length === 0) await once(endpoint, "delivered", { signal: AbortSignal.timeout(WAIT_MS) });
+    const [{ headers, body }] = requests;
+    const signature = createHmac("sha256", Buffer.from(secret.replace("whsec_", ""), "base64")).update(`${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`).digest("base64");
+    check(headers["webhook-signature"] === `v1,${signature}`, "the copied secret does not verify the request");
+    await button("Close").click();
+    await page.getByRole("row", { name: /^billing orders/ }).waitFor();
+    check(!(await page.content()).includes(secret), "the secret is still on the page");
+    endpoint.closeAllConnections();
   },
   "a setting of all brokers is changed, and reset": async () => {
     await page.getByRole("navigation", { name: "Pages" }).getByRole("link", { name: "Settings" }).click();

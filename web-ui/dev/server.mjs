@@ -7,11 +7,11 @@ import { fileURLToPath } from "node:url";
 import { WebSocketServer } from "ws";
 import { liveServer } from "./mock/live.mjs";
 import { answer, encoded, record } from "./mock/publicApi.mjs";
-import { changeConnector, connectors } from "./mock/connectors.mjs";
+import { changeConnector, connectors, plugins } from "./mock/connectors.mjs";
 import { drill } from "./mock/drill.mjs";
 import { follow } from "./mock/journey.mjs";
 import { plan } from "./mock/plans.mjs";
-import { keySample, volume } from "./mock/samples.mjs";
+import { countOffsets, keySample, volume } from "./mock/samples.mjs";
 import { registry, suggestion } from "./mock/schemas.mjs";
 import { search } from "./mock/search.mjs";
 import { sqlAnswer } from "./mock/sql.mjs";
@@ -30,10 +30,10 @@ const own = {
   overview: () => views.overview(),
   nodes: () => views.nodes(),
   brokers: (query, name) => views.brokerDetail({ ...query, name }),
-  topics: (query, name, leaf) => (leaf === "keys" ? keySample(name, Number(query.records ?? 10_000)) : leaf === "volume" ? volume(name, query) : leaf === "schema-suggestion" ? suggestion(name) : name ? views.topicDetail(name) : views.topics(query)),
+  topics: (query, name, leaf) => (leaf === "keys" ? keySample(name, Number(query.records ?? 10_000)) : leaf === "volume" ? volume(name, query) : leaf === "count" ? countOffsets(views.topicDetail(name)) : leaf === "schema-suggestion" ? suggestion(name) : name ? views.topicDetail(name) : views.topics(query)),
   groups: (query, name) => (name ? views.groupView(name) : views.groups(query)),
   transactions: () => views.transactions(),
-  connectors: () => connectors(),
+  connectors: (_query, _cluster, leaf) => (leaf === "plugins" ? plugins() : connectors()),
   events: (query) => views.events(query),
   series: (query) => views.series(query),
 };

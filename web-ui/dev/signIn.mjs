@@ -126,7 +126,7 @@ const STEPS = {
       await button("Create topic").click();
       await dialog().getByLabel(/^Name/).fill(name);
       await dialog().getByRole("button", { name: "Create topic" }).click();
-      await page.waitForURL(`**/topics/${name}/partitions`);
+      await page.waitForURL(`**/topics/${name}/records`);
       await pages().getByRole("link", { name: "Topics" }).click();
     }
   },

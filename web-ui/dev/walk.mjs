@@ -38,11 +38,9 @@ const STEPS = {
     await page.getByPlaceholder(/Search pages/).fill(topic);
     await page.getByRole("option", { name: topic }).waitFor();
     await page.getByRole("option", { name: topic }).click();
-    await page.waitForURL(`**/ui/topics/${topic}/partitions`);
-    await page.getByRole("table", { name: `Partitions of ${topic}` }).waitFor();
+    await page.waitForURL(`**/ui/topics/${topic}/records`);
   },
   "the record stands in the topic, and opens": async () => {
-    await page.getByRole("link", { name: "Records", exact: true }).click();
     await page.getByRole("row").nth(1).click();
     await page.getByRole("complementary", { name: "Record" }).getByText('"step": "sent by hand"').waitFor();
   },

@@ -26,6 +26,8 @@ export const connectors = () => ({
   ],
 });
 
+export const plugins = () => ({ plugins: known.map(({ plugin, type }) => ({ name: plugin, type })) });
+
 const AFTER = { PAUSE: "PAUSED", RESUME: "RUNNING", RESTART: "RUNNING", RESTART_FAILED: "RUNNING" };
 
 export function changeConnector(_cluster, query) {

@@ -51,3 +51,5 @@ export function volume(name, query) {
   });
   return { fromMs, bucketMs, records, unknown: [] };
 }
+
+export const countOffsets = (topic) => topic && { records: Object.values(topic.partitionsById).reduce((sum, each) => sum + Number(each.endOffset - each.startOffset), 0), unknown: [], exact: false };

@@ -142,11 +142,12 @@ export const readAsCurl = (path: string, origin: string): ShellCommand => shellC
 
 /** The same change as a command, for a terminal or a runbook. */
 export function asCurl(change: Change, origin: string): ShellCommand {
-  if (change.body instanceof File) return shellCommand("curl", "-T", change.body.name, origin + change.path);
+  if (change.body instanceof File && change.method === "PUT") return shellCommand("curl", "-T", change.body.name, origin + change.path);
   const words = ["curl"];
   if (change.method !== "POST" || change.body === undefined) words.push("-X", change.method);
   for (const [name, value] of Object.entries(change.headers ?? {})) words.push("-H", `${name}: ${value}`);
   if (change.text !== undefined) words.push(...curlData(change.text, "--data-binary"));
-  if (change.body !== undefined) words.push("-H", "Content-Type: application/json", ...curlData(JSON.stringify(change.body)));
+  if (change.body instanceof File) words.push("--data-binary", `@${change.body.name}`);
+  else if (change.body !== undefined) words.push("-H", "Content-Type: application/json", ...curlData(JSON.stringify(change.body)));
   return shellCommand(...words, origin + change.path);
 }

@@ -43,3 +43,17 @@ export const changeConnector = (cluster: number, connector: string, change: Conn
   method: "POST",
   path: `${PATH}/${cluster}?${new URLSearchParams({ connector, change }).toString()}`,
 });
+
+export interface ConnectorPlugin {
+  /** The class of the connector. */
+  name: string;
+  type: string;
+}
+
+export const readPlugins = async (cluster: number, signal: AbortSignal): Promise<ConnectorPlugin[]> => (await getJson<{ plugins: ConnectorPlugin[] }>(`${PATH}/${cluster}/plugins`, signal)).plugins;
+
+export const createConnector = (cluster: number, connector: string, config: Record<string, string>): Change => ({
+  method: "POST",
+  path: `${PATH}?${new URLSearchParams({ cluster: String(cluster), connector }).toString()}`,
+  body: { config },
+});

@@ -57,7 +57,8 @@ export async function problemOf(response: Response): Promise<Problem> {
 /** A URL cannot contain a . or .. segment, because the browser would resolve it to another path. */
 const FOLDER = /\/(\.{1,2})(?=[/?]|$)/;
 
-async function answerTo(method: string, path: string, body?: unknown, signal?: AbortSignal, more: Record<string, string> = {}): Promise<string> {
+/** Returns the response body unparsed. */
+export async function sendForText(method: string, path: string, body?: unknown, signal?: AbortSignal, more: Record<string, string> = {}): Promise<string> {
   const folder = FOLDER.exec(path);
   if (folder !== null) {
     throw new Refused({ title: "Name not valid in a URL", status: 0, detail: `A URL cannot contain the name "${folder[1]}". Use the command line instead, for example: taffrail group describe ${folder[1]}`, retryable: false });
@@ -81,13 +82,13 @@ async function answerTo(method: string, path: string, body?: unknown, signal?: A
 
 /** Sends a request and returns the response body; undefined if there is none (204). */
 export async function send<T>(method: string, path: string, body?: unknown, signal?: AbortSignal, headers?: Record<string, string>): Promise<T> {
-  const text = await answerTo(method, path, body, signal, headers);
+  const text = await sendForText(method, path, body, signal, headers);
   return (text === "" ? undefined : JSON.parse(text)) as T;
 }
 
 /** For responses with user data, which must not pass through a JSON parser. */
 export function getText(path: string, signal?: AbortSignal): Promise<string> {
-  return answerTo("GET", path, undefined, signal);
+  return sendForText("GET", path, undefined, signal);
 }
 
 export function getJson<T>(path: string, signal?: AbortSignal): Promise<T> {

@@ -45,6 +45,8 @@ export const applying = (change: Change, plan: Planned): Change => ({ ...change,
 
 export const targetChanged = (detail: string): Problem => ({ title: "Target changed", status: 409, error_code: PLAN_CHANGED, detail });
 
+export const alreadyExists = (detail: string): Problem => ({ title: "Already exists", status: 409, detail });
+
 /** Why a plan is not for the topic that the page shows; null if it is. */
 export function recreated(topic: { name: string; id: string }, plan: Plan<{ topic_id?: unknown }>): string | null {
   return plan.targets.every((target) => target.topic_id === topic.id) ? null : `Topic ${topic.name} was deleted and recreated. Close this dialog, and check the new topic.`;

@@ -47,11 +47,14 @@ export interface Redriven {
 export const QUEUES_KEY = ["queues"];
 export const REDRIVE_MAX = 1_000;
 
-const pathOf = ({ topic, group }: Queue): string => `/topics/${encodeURIComponent(topic)}/queues/${encodeURIComponent(group)}`;
+const pathOf = ({ topic, group }: Pick<Queue, "topic" | "group">): string => `/topics/${encodeURIComponent(topic)}/queues/${encodeURIComponent(group)}`;
 
 export const readQueues = async (signal: AbortSignal): Promise<Queue[]> => (await getJson<{ queues: Queue[] }>("/topics/*/queues", signal)).queues;
 
 export const readQueue = (queue: Queue, signal: AbortSignal): Promise<QueueDetails> => getJson(pathOf(queue), signal);
+
+/** The same request changes an existing queue. Its plan tells the two apart. */
+export const createQueue = (topic: string, group: string, configs: Record<string, string>): Change => ({ method: "PUT", path: pathOf({ topic, group }), body: { configs }, isPlanned: true });
 
 export const setPaused = (queue: Queue, isPaused: boolean): Change => ({ method: "PUT", path: pathOf(queue), body: { configs: { "share.paused": isPaused } }, isPlanned: true });
 

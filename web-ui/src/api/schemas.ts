@@ -95,6 +95,9 @@ export async function readSubject(name: string, signal?: AbortSignal): Promise<S
   };
 }
 
+/** An Avro schema includes the schemas that it references. */
+export const readSchemaById = (id: number, signal?: AbortSignal): Promise<Pick<SchemaVersion, "schema" | "schemaType">> => getJson(`/schemas/ids/${id}?format=resolved`, signal);
+
 /** The subjects of a topic's keys and values, by their usual names. */
 export async function subjectsOfTopic(topic: string, signal?: AbortSignal): Promise<SubjectRow[]> {
   const rows = await getJson<SubjectRow[]>(`/subjects?verbose=true&subjectPrefix=${encodeURIComponent(topic)}`, signal);

@@ -24,3 +24,13 @@ function barsInSight(): number {
 }
 
 export const readVolume = (topic: string, query: string, signal: AbortSignal): Promise<Volume> => getJson<Volume>(`/ui/v1/topics/${encodeURIComponent(topic)}/volume?${query}&buckets=${barsInSight()}`, signal);
+
+export interface RecordCount {
+  records: number;
+  /** The partitions that are not counted. */
+  unknown: number[];
+  /** False for an upper limit. */
+  exact: boolean;
+}
+
+export const readRecordCount = (topic: string, signal: AbortSignal): Promise<RecordCount> => getJson(`/ui/v1/topics/${encodeURIComponent(topic)}/count`, signal);

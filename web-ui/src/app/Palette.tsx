@@ -48,7 +48,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
       ),
       open: () => void navigate({ to: entry.to }),
     })),
-    Topics: (topics.data?.items ?? []).map(({ name }) => ({ name, open: () => void navigate({ to: "/topics/$topic/partitions", params: { topic: name } }) })),
+    Topics: (topics.data?.items ?? []).map(({ name }) => ({ name, open: () => void navigate({ to: "/topics/$topic/records", params: { topic: name } }) })),
     Groups: (groups.data?.items ?? []).map(({ group }) => ({ name: group, open: () => void navigate({ to: "/groups/$group", params: { group } }) })),
     Schemas: (subjects.data ?? [])
       .filter(({ subject }) => q !== "" && fits(subject))

@@ -59,7 +59,7 @@ const topicStart = createRoute({
   getParentRoute: () => topic,
   path: "/",
   beforeLoad: ({ params }) => {
-    throw redirect({ to: "/topics/$topic/partitions", params, replace: true });
+    throw redirect({ to: "/topics/$topic/records", params, replace: true });
   },
 });
 

@@ -4,6 +4,7 @@ import { asCurl, carryOut } from "../api/admin";
 import type { Change } from "../api/change";
 import { gatewayAddress } from "../api/gateway";
 import { applying, dryRun, type Plan, PLAN_CHANGED, type Planned, targetChanged } from "../api/plan";
+import type { Problem } from "../api/types";
 import { useAction } from "../api/useAction";
 import { useSettled } from "../app/useSettled";
 import type { ShellCommand } from "../format/shell";
@@ -24,8 +25,8 @@ interface ConfirmProps<P extends Planned> {
   change: Change | null;
   /** For a dialog that displays its plan: the request that applies it, or null if it changes nothing. */
   apply?: (plan: P) => Change | null;
-  /** Why the plan is not what the user chose on the page; null if it is. */
-  mismatch?: (plan: P) => string | null;
+  /** Why the plan is not what the user chose on the page; null if it is. Text is reported as a changed target. */
+  mismatch?: (plan: P) => string | Problem | null;
   /** False until the user has typed a required confirmation. */
   isConfirmed?: boolean;
   /** The equivalent `taffrail` command, if there is one. */
@@ -39,6 +40,9 @@ interface ConfirmProps<P extends Planned> {
   isSecret?: boolean;
   onDone?: (response: unknown) => void;
 }
+
+/** In a long dialog, the error of a request would be below the visible part. */
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "nearest" });
 
 /** The dry run of a request. It is repeated only when the request changes or the user refreshes it. */
 function usePlan<P extends Planned>(change: Change | null) {
@@ -75,7 +79,7 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
   useEffect(() => reset(), [request, reset]);
 
   const difference = plan === undefined ? null : (mismatch?.(plan) ?? null);
-  const problem = difference === null ? (rejection ?? sending.problem) : targetChanged(difference);
+  const problem = typeof difference === "string" ? targetChanged(difference) : (difference ?? rejection ?? sending.problem);
   const isOutdated = rejection !== null || sending.problem?.error_code === PLAN_CHANGED;
   // Nothing can be confirmed before its plan is displayed.
   const shown = plan === undefined ? (change?.isPlanned === true ? null : change) : requestFor(plan);
@@ -99,7 +103,11 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
       {from(children)}
       {plan?.effects !== undefined && <Effects effects={plan.effects} />}
       {change?.isPlanned === true && plan === undefined && problem === null && <Loading rows={3} />}
-      {problem !== null && <ProblemNote problem={problem} />}
+      {problem !== null && (
+        <div ref={problem === sending.problem ? reveal : undefined}>
+          <ProblemNote problem={problem} />
+        </div>
+      )}
       {isOutdated && (
         <p>
           <Button

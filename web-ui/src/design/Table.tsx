@@ -1,6 +1,7 @@
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { type KeyboardEvent, memo, type ReactNode, useCallback, useEffect, useRef } from "react";
+import { type KeyboardEvent, memo, type ReactNode, useCallback, useEffect, useMemo, useRef } from "react";
 import styles from "./Table.module.css";
+import { useNarrow } from "./useWide";
 
 export interface Column<Row> {
   key: string;
@@ -12,6 +13,8 @@ export interface Column<Row> {
   numeric?: boolean;
   /** A CSS grid track. Tables on one page align by using the same tracks. */
   width?: string;
+  /** On a phone, the columns with this track come first, so that they are visible without scrolling. */
+  narrowWidth?: string;
   sortable?: boolean;
 }
 
@@ -59,9 +62,16 @@ export function nextSort<Row>(current: Sort | undefined, column: Column<Row>): S
   return { key: column.key, order: column.numeric === true ? "desc" : "asc" };
 }
 
+function forPhone<Row>(columns: Column<Row>[]): Column<Row>[] {
+  const first = columns.flatMap((column) => (column.narrowWidth === undefined ? [] : [{ ...column, width: column.narrowWidth }]));
+  return [...first, ...columns.filter((column) => column.narrowWidth === undefined)];
+}
+
 /** A virtualized table, which renders only the visible rows. */
 export function Table<Row>(props: TableProps<Row>) {
-  const { label, columns, count, rowAt, keyAt, sort, onSort, height, rowHeight = ROW_HEIGHT_PX, onRange, onRow, isMarked, empty } = props;
+  const { label, count, rowAt, keyAt, sort, onSort, height, rowHeight = ROW_HEIGHT_PX, onRange, onRow, isMarked, empty } = props;
+  const isNarrow = useNarrow();
+  const columns = useMemo(() => (isNarrow ? forPhone(props.columns) : props.columns), [isNarrow, props.columns]);
   const body = useRef<HTMLDivElement>(null);
   const isVirtual = height !== undefined;
   const virtual = useVirtualizer({

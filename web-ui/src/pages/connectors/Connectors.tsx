@@ -1,14 +1,18 @@
-import { useQuery } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
+import { useState } from "react";
 import { CONNECTORS_KEY, type ConnectCluster, type Connector, readConnectors } from "../../api/connectors";
+import { Button } from "../../design/Controls";
 import { Empty, PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
+import { mayOnCluster, useSession } from "../../session/session";
 import { ConnectorPanel } from "./ConnectorPanel";
 import styles from "./Connectors.module.css";
 import { connectorSignal, failuresOf, tasksWords } from "./connectorState";
+import { CreateConnector } from "./CreateConnector";
 
 const REFRESH_MS = 5_000;
 
@@ -56,32 +60,48 @@ export function Connectors() {
 
 function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string | undefined }) {
   const navigate = route.useNavigate();
+  const cache = useQueryClient();
+  const mayCreate = mayOnCluster(useSession(), "ALTER");
+  const [isCreating, setCreating] = useState(false);
   const { id, address, problem, total, connectors } = cluster;
-  if (problem != null) {
-    return (
-      <Panel title={address} flush>
-        <p className={styles.problem}>
-          <Status signal="bad">{problem}</Status>
-        </p>
-      </Panel>
-    );
-  }
+  const open = (connector: string) => void navigate({ search: { cluster: id, connector } });
   return (
-    <Panel title={address} note={total > connectors.length ? `the first ${connectors.length} of ${total}` : plural(total, "connector")} flush>
-      <Table
-        label={`Connectors of ${address}`}
-        columns={COLUMNS}
-        count={connectors.length}
-        rowAt={(index) => connectors[index]}
-        keyAt={(index) => connectors[index]?.name ?? index}
-        onRow={(row) => void navigate({ search: { cluster: id, connector: row.name } })}
-        isMarked={(row) => row.name === marked}
-        empty={
-          <Empty title="No connectors yet">
-            Create one with <code>taffrail connector create</code>.
-          </Empty>
-        }
-      />
-    </Panel>
+    <>
+      {problem != null ? (
+        <Panel title={address} flush>
+          <p className={styles.problem}>
+            <Status signal="bad">{problem}</Status>
+          </p>
+        </Panel>
+      ) : (
+        <Panel
+          title={address}
+          note={total > connectors.length ? `the first ${connectors.length} of ${total}` : plural(total, "connector")}
+          actions={mayCreate && <Button look="primary" onClick={() => setCreating(true)}>Create connector</Button>}
+          flush
+        >
+          <Table
+            label={`Connectors of ${address}`}
+            columns={COLUMNS}
+            count={connectors.length}
+            rowAt={(index) => connectors[index]}
+            keyAt={(index) => connectors[index]?.name ?? index}
+            onRow={(row) => open(row.name)}
+            isMarked={(row) => row.name === marked}
+            empty={<Empty title="No connectors yet">A connector copies records between topics and another system.</Empty>}
+          />
+        </Panel>
+      )}
+      {isCreating && (
+        <CreateConnector
+          cluster={cluster}
+          onClose={() => setCreating(false)}
+          onDone={(connector) => {
+            void cache.invalidateQueries({ queryKey: CONNECTORS_KEY });
+            open(connector);
+          }}
+        />
+      )}
+    </>
   );
 }

@@ -42,6 +42,7 @@ export function GroupPositions({ group }: { group: GroupDetail }) {
       key: "partition",
       title: "Partition",
       width: "minmax(180px, 1.4fr)",
+      narrowWidth: "112px",
       sortable: true,
       cell: (row) => (
         <Link to="/topics/$topic/records" params={{ topic: row.topic }} search={{ partition: row.partition, ...(row.committed == null ? {} : { from: `${row.topic}:${row.partition}=${row.committed}` }) }} title="Show the records at this offset">
@@ -51,8 +52,8 @@ export function GroupPositions({ group }: { group: GroupDetail }) {
     },
     { key: "committed", title: "Committed", width: "minmax(120px, 1fr)", numeric: true, cell: (row) => (row.committed == null ? <Tag>none</Tag> : grouped(row.committed)) },
     { key: "end", title: "End offset", width: "minmax(120px, 1fr)", numeric: true, cell: (row) => <span className="soft">{grouped(row.end)}</span> },
-    { key: "records", title: "Lag (records)", width: "minmax(112px, 1fr)", numeric: true, sortable: true, cell: (row) => (row.records == null ? <Tag tone="warn">unavailable</Tag> : grouped(row.records)) },
-    { key: "seconds", title: "Lag (time)", width: "106px", numeric: true, sortable: true, cell: (row) => seconds(row.seconds) },
+    { key: "records", title: "Lag (records)", width: "minmax(112px, 1fr)", narrowWidth: "96px", numeric: true, sortable: true, cell: (row) => (row.records == null ? <Tag tone="warn">unavailable</Tag> : grouped(row.records)) },
+    { key: "seconds", title: "Lag (time)", width: "106px", narrowWidth: "84px", numeric: true, sortable: true, cell: (row) => seconds(row.seconds) },
     { key: "member", title: "Consumer", width: "minmax(120px, 1fr)", cell: (row) => <Reader row={row} group={group} nowMs={nowMs} /> },
   ];
   return (

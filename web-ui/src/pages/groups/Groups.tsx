@@ -19,6 +19,7 @@ const COLUMNS: Column<GroupRow>[] = [
     key: "name",
     title: "Group",
     width: "minmax(200px, 1.6fr)",
+    narrowWidth: "112px",
     sortable: true,
     cell: (group) => (
       <Link to="/groups/$group" params={{ group: group.group }} className={styles.name}>
@@ -28,8 +29,8 @@ const COLUMNS: Column<GroupRow>[] = [
   },
   { key: "state", title: "State", width: "130px", cell: (group) => <Status signal={groupSignal(group.state)}>{groupStateWords(group.state)}</Status> },
   { key: "members", title: "Members", width: "82px", numeric: true, sortable: true, cell: (group) => group.members ?? "–" },
-  { key: "lag", title: "Lag (records)", width: "124px", numeric: true, sortable: true, cell: (group) => grouped(group.lagRecords) },
-  { key: "seconds", title: "Lag (time)", hint: "age of the oldest unread record", width: "112px", numeric: true, sortable: true, cell: (group) => seconds(group.lagSeconds) },
+  { key: "lag", title: "Lag (records)", width: "124px", narrowWidth: "96px", numeric: true, sortable: true, cell: (group) => grouped(group.lagRecords) },
+  { key: "seconds", title: "Lag (time)", hint: "age of the oldest unread record", width: "112px", narrowWidth: "84px", numeric: true, sortable: true, cell: (group) => seconds(group.lagSeconds) },
   {
     key: "topics",
     title: "Topics",

@@ -4,6 +4,7 @@ import { tail, type TailState } from "../../api/tail";
 import type { Paged, Topic } from "../../api/types";
 import { preview } from "../../decode/layout";
 import { PLAIN, read } from "../../decode/reading";
+import { useDates } from "../../decode/useDates";
 import { Status } from "../../design/Status";
 import { clockMs, recordTime } from "../../format/times";
 import { useLive } from "../../live/useLive";
@@ -19,6 +20,7 @@ const words = (record: StoredRecord, part: "key" | "value") => preview(read(view
 export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boolean; onSeen: (record: StoredRecord) => void }) {
   const [records, setRecords] = useState<StoredRecord[]>([]);
   const [state, setState] = useState<TailState>("connecting");
+  const withDates = useDates(records);
   const tell = useRef(onSeen);
   useEffect(() => {
     tell.current = onSeen;
@@ -42,7 +44,7 @@ export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boo
     <div className={styles.arrivals}>
       <Status signal={state === "live" ? "ok" : "off"}>{!isThere ? "waiting for the topic" : state === "live" ? "connected" : "connecting"}</Status>
       <ol aria-label={`records of ${topic}`}>
-        {records.map((record) => (
+        {records.map(withDates).map((record) => (
           <li key={`${record.partition}@${record.offset}`}>
             <time>{recordTime(record.timestamp, clockMs)}</time>
             <span>

@@ -48,7 +48,7 @@ export function Playground() {
         <Step done={sent !== null}>Send a record. The topic is created automatically.</Step>
         <Step done={isSeen}>{isSeen ? "The record was read back from the topic." : "Wait until the record is read back from the topic."}</Step>
         <Step done={false}>
-          <Link to="/topics/$topic/records" params={{ topic }}>Browse the records</Link> of the topic, or read them with <code>{taffrail("consume", [topic])}</code>
+          <Link to="/topics/$topic/records" params={{ topic }}>Browse the records</Link> of the topic, or read them with <code>{taffrail("consume", [topic], { "-o": "start" })}</code>
         </Step>
       </ol>
       <div className={styles.columns}>

@@ -16,7 +16,7 @@ import { isDiscarding, redriveSummary } from "./queueState";
 export const REFRESH_MS = 3_000;
 
 const COLUMNS: Column<QueuePartition>[] = [
-  { key: "partition", title: "Partition", width: "84px", numeric: true, cell: (row) => row.partition },
+  { key: "partition", title: "Partition", width: "84px", narrowWidth: "60px", numeric: true, cell: (row) => row.partition },
   { key: "problem", title: "Problem", width: "minmax(200px, 1fr)", cell: ({ problem }) => problem !== null && <span title={problem}><Status signal="bad">{problem}</Status></span> },
   ...COUNT_COLUMNS,
 ];

@@ -1,12 +1,15 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
+import { useState } from "react";
 import { type Queue, QUEUES_KEY, readQueues } from "../../api/queues";
+import { Button } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { COUNT_COLUMNS } from "./countColumns";
+import { CreateQueue } from "./CreateQueue";
 import { QueuePanel, REFRESH_MS } from "./QueuePanel";
 import styles from "./Queues.module.css";
 import { stateOf } from "./queueState";
@@ -15,7 +18,7 @@ import { NoneVisible } from "../../design/NoneVisible";
 const route = getRouteApi("/queues");
 
 const COLUMNS: Column<Queue>[] = [
-  { key: "group", title: "Group", width: "minmax(180px, 2fr)", cell: (row) => <b title={row.group}>{row.group}</b> },
+  { key: "group", title: "Group", width: "minmax(180px, 2fr)", narrowWidth: "92px", cell: (row) => <b title={row.group}>{row.group}</b> },
   { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
   { key: "state", title: "State", width: "96px", cell: (row) => <Status signal={stateOf(row).signal}>{stateOf(row).words}</Status> },
   ...COUNT_COLUMNS,
@@ -27,13 +30,16 @@ const keyOf = ({ topic, group }: Queue): string => `${topic}/${group}`;
 export function Queues() {
   const search = route.useSearch();
   const navigate = route.useNavigate();
+  const [isCreating, setCreating] = useState(false);
   const found = useQuery({ queryKey: QUEUES_KEY, queryFn: ({ signal }) => readQueues(signal), refetchInterval: REFRESH_MS });
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
   const queues = found.data;
   const chosen = queues.find(({ topic, group }) => topic === search.topic && group === search.group);
   return (
     <>
-      <PageHead title="Queues">{queues.length > 0 && plural(queues.length, "queue")}</PageHead>
+      <PageHead title="Queues" actions={<Button look="primary" onClick={() => setCreating(true)}>Create queue</Button>}>
+        {queues.length > 0 && plural(queues.length, "queue")}
+      </PageHead>
       <div className={styles.page}>
         <Panel flush>
           <Table
@@ -46,13 +52,22 @@ export function Queues() {
             isMarked={(row) => row === chosen}
             empty={
               <NoneVisible things="queues" title="No queues yet">
-                A queue is created by its first worker: a Kafka share consumer, or <code>POST /topics/TOPIC/queues/GROUP/receive</code>.
+                A queue gives each record of a topic to one worker. Create one here, or start a worker: a Kafka share consumer, or <code>POST /topics/TOPIC/queues/GROUP/receive</code>.
               </NoneVisible>
             }
           />
         </Panel>
         {chosen !== undefined && <QueuePanel key={keyOf(chosen)} queue={chosen} />}
       </div>
+      {isCreating && (
+        <CreateQueue
+          onClose={() => setCreating(false)}
+          onDone={(topic, group) => {
+            void found.refetch();
+            void navigate({ search: { topic, group } });
+          }}
+        />
+      )}
     </>
   );
 }

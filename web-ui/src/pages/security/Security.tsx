@@ -80,7 +80,7 @@ export function Security() {
         {isOpen && (
           <Panel>
             <Empty title="Authorization is disabled">
-              No authorizer is configured, so every client can perform all operations. Add the first user, then set <code>authorizer.class.name</code> and <code>super.users</code> on all nodes.
+              Every client can perform all operations. To enable TLS, authentication and authorization, run <code>taffrail secure</code> and restart the node. For a cluster, see “Enable security” in the manual.
             </Empty>
           </Panel>
         )}

@@ -123,7 +123,7 @@ export function Sql() {
 }
 
 function Examples({ onRun }: { onRun: (sql: string) => void }) {
-  const topic = useTopicNames("").names[0] ?? "orders";
+  const topic = useTopicNames("").names.find((name) => !name.startsWith("_")) ?? "orders";
   return (
     <Panel title="Examples" note="click to run">
       <ul className={styles.examples}>

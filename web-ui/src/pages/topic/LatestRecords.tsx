@@ -7,7 +7,8 @@ import { problemFrom } from "../../api/http";
 import { identity, type StoredRecord, viewOf } from "../../api/records";
 import { readTable, tablePath } from "../../api/table";
 import { preview } from "../../decode/layout";
-import { PLAIN, read, readForCell } from "../../decode/reading";
+import { type Displayed, PLAIN, read, readForCell } from "../../decode/reading";
+import { useDates } from "../../decode/useDates";
 import { Button, Copy, Search } from "../../design/Controls";
 import { Empty, Loading, Panel, ProblemNote } from "../../design/Panel";
 import { type Column, Table } from "../../design/Table";
@@ -40,6 +41,7 @@ export function LatestRecords() {
   });
   const mayWrite = !topic.internal && topic.allowed?.includes("WRITE") !== false;
   const records = lastOfEach(pages.data?.pages.flatMap((page) => page.records) ?? []);
+  const shown = columnsOf(useDates(records));
   return (
     <Panel
       title="Latest record of each key"
@@ -60,7 +62,7 @@ export function LatestRecords() {
       {pages.data !== undefined && (
         <Table
           label={`Latest records of ${topic.name}`}
-          columns={mayWrite ? [...SHOWN, changing(setEdited)] : SHOWN}
+          columns={mayWrite ? [...shown, changing(setEdited)] : shown}
           count={records.length}
           rowAt={(index) => records[index]}
           keyAt={(index) => (records[index] === undefined ? index : identity(records[index]))}
@@ -78,9 +80,12 @@ export function LatestRecords() {
   );
 }
 
-const SHOWN: Column<StoredRecord>[] = [
-  { key: "key", title: "Key", width: "minmax(120px, 0.5fr)", cell: (record) => <span className="mono">{preview(readForCell(viewOf(record, "key"), () => read(viewOf(record, "key"), PLAIN.auto)))}</span> },
-  { key: "value", title: "Value", width: "minmax(200px, 1.5fr)", cell: (record) => <span className="mono">{preview(readForCell(viewOf(record, "value"), () => read(viewOf(record, "value"), PLAIN.auto)))}</span> },
+const previewOf = (value: Displayed) => <span className="mono">{preview(readForCell(value, () => read(value, PLAIN.auto)))}</span>;
+
+const columnsOf = (withDates: (record: StoredRecord) => StoredRecord): Column<StoredRecord>[] => [
+  // A key is shown as it is typed to look it up or change it.
+  { key: "key", title: "Key", width: "minmax(120px, 0.5fr)", cell: (record) => previewOf(viewOf(record, "key")) },
+  { key: "value", title: "Value", width: "minmax(200px, 1.5fr)", cell: (record) => previewOf(viewOf(withDates(record), "value")) },
   { key: "time", title: "Written", width: "172px", cell: ({ timestamp }) => <time>{recordTime(timestamp)}</time> },
   {
     key: "place",

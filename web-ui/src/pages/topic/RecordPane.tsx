@@ -6,7 +6,7 @@ import { Panel } from "../../design/Panel";
 import styles from "./Record.module.css";
 import { RecordActions } from "./RecordActions";
 import { type Formats, type Place, RecordView, useRecord } from "./RecordView";
-import { useWide } from "./useWide";
+import { useWide } from "../../design/useWide";
 
 interface RecordPaneProps {
   topic: string;

@@ -2,6 +2,7 @@ import { type ReactNode, useMemo, useState } from "react";
 import { identity, type StoredRecord, viewOf } from "../../api/records";
 import { preview } from "../../decode/layout";
 import { type Reading, readForCell } from "../../decode/reading";
+import { useDates } from "../../decode/useDates";
 import type { RecordReader } from "../../decode/useReader";
 import { type Column, Table } from "../../design/Table";
 import { clock, clockMs, dateTime, day, hasTime, recordTime } from "../../format/times";
@@ -10,7 +11,7 @@ import { datum, inOneLine } from "../../json/source";
 import { FormatHint } from "./FormatHint";
 import type { ListProps } from "./listProps";
 import styles from "./Records.module.css";
-import { useNarrow } from "./useWide";
+import { useNarrow } from "../../design/useWide";
 
 /** The number of records sampled to guess a common format. */
 const SAMPLED_RECORDS = 10;
@@ -25,6 +26,7 @@ export function RecordTable({ records, reader, fields, formats, selected, onSele
   const hasDays = records.some(({ timestamp }) => hasTime(timestamp) && day(Date.parse(timestamp)) !== today);
   const named = fields.join();
   const isNarrow = useNarrow();
+  const withDates = useDates(records, formats);
   const [keys, values] = useMemo(() => {
     const sampled = records.slice(0, SAMPLED_RECORDS);
     const isThere = ({ kind }: Reading) => kind !== "none";
@@ -32,10 +34,10 @@ export function RecordTable({ records, reader, fields, formats, selected, onSele
   }, [records, reader]);
   const hasLongKeys = keys.some(({ kind }) => kind === "json");
   const columns = useMemo(() => {
-    const all = columnsOf(reader, named === "" ? [] : named.split(/,(?=\/)/), { hasDays, hasLongKeys, isNarrow });
+    const all = columnsOf({ key: (record) => reader.key(withDates(record)), value: (record) => reader.value(withDates(record)) }, named === "" ? [] : named.split(/,(?=\/)/), { hasDays, hasLongKeys, isNarrow });
     // If only some columns are visible, these are more useful than the record's position.
     return isNarrow ? [...all.filter(({ key }) => !PLACE.includes(key)), ...all.filter(({ key }) => PLACE.includes(key))] : all;
-  }, [reader, named, hasDays, hasLongKeys, isNarrow]);
+  }, [reader, withDates, named, hasDays, hasLongKeys, isNarrow]);
   return (
     <>
       <div className={styles.hint}>

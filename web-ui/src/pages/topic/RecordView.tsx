@@ -4,6 +4,7 @@ import { headersOf, identity, readRecord, type StoredRecord } from "../../api/re
 import type { Format } from "../../decode/formats";
 import { asStored, inFull, piecesOf } from "../../decode/layout";
 import { PLAIN, read, type Reading, sizeOf } from "../../decode/reading";
+import { useDates } from "../../decode/useDates";
 import { usePacked } from "../../decode/usePacked";
 import { type RecordReader, useReader } from "../../decode/useReader";
 import { Button } from "../../design/Controls";
@@ -56,6 +57,11 @@ export function RecordView({ record, topic, formats, onFormats }: RecordViewProp
 
 function Parts({ record, reader, formats, onFormats }: { record: StoredRecord; reader: RecordReader } & Pick<RecordViewProps, "formats" | "onFormats">) {
   const [key, value] = useMemo(() => [reader.key(record), reader.value(record)] as const, [reader, record]);
+  const shown = useDates([record], formats)(record);
+  const [keyWithDates, valueWithDates] = useMemo(
+    () => [shown.decodedKey === record.decodedKey ? null : reader.key(shown), shown.decodedValue === record.decodedValue ? null : reader.value(shown)] as const,
+    [reader, record, shown],
+  );
   const headers = headersOf(record);
   return (
     <>
@@ -78,8 +84,8 @@ function Parts({ record, reader, formats, onFormats }: { record: StoredRecord; r
           </dl>
         </section>
       )}
-      <Part of="Key" reading={key} size={sizeOf(record.key)} schemaId={record.decodedKey?.schemaId} format={formats.keyAs} onFormat={(keyAs) => onFormats({ keyAs })} />
-      <Part of="Value" reading={value} size={sizeOf(record.value)} schemaId={record.decodedValue?.schemaId} format={formats.as} onFormat={(as) => onFormats({ as })} />
+      <Part of="Key" reading={key} withDates={keyWithDates} size={sizeOf(record.key)} schemaId={record.decodedKey?.schemaId} format={formats.keyAs} onFormat={(keyAs) => onFormats({ keyAs })} />
+      <Part of="Value" reading={value} withDates={valueWithDates} size={sizeOf(record.value)} schemaId={record.decodedValue?.schemaId} format={formats.as} onFormat={(as) => onFormats({ as })} />
     </>
   );
 }
@@ -87,14 +93,16 @@ function Parts({ record, reader, formats, onFormats }: { record: StoredRecord; r
 interface PartProps {
   of: "Key" | "Value";
   reading: Reading;
+  /** What is displayed instead of the reading, if that has dates. */
+  withDates: Reading | null;
   size: number | null;
   schemaId: number | undefined;
   format: Format | undefined;
   onFormat: (format: Format | undefined) => void;
 }
 
-function Part({ of, reading, size, schemaId, format, onFormat }: PartProps) {
-  const pieces = useCallback(() => piecesOf(reading), [reading]);
+function Part({ of, reading, withDates, size, schemaId, format, onFormat }: PartProps) {
+  const pieces = useCallback(() => piecesOf(withDates ?? reading), [withDates, reading]);
   return (
     <section aria-label={of}>
       <div className={styles.head}>
@@ -105,6 +113,7 @@ function Part({ of, reading, size, schemaId, format, onFormat }: PartProps) {
       </div>
       {reading.kind === "bytes" && reading.why !== undefined && <p className={`${styles.note} ${styles.warning}`}>Shown as bytes: {reading.why}.</p>}
       {reading.kind === "bytes" && reading.why === undefined && format === undefined && <Guesses reading={reading} onFormat={onFormat} />}
+      {withDates !== null && <p className={styles.note}>Dates and times are stored as numbers, which Copy keeps. Read as JSON to see them.</p>}
       {size !== null && <LongText isTable={reading.kind === "bytes"} pieces={pieces} label={of.toLowerCase()} size={bytes(size)} copied={() => asStored(reading)} />}
     </section>
   );

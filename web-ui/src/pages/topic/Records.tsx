@@ -6,6 +6,7 @@ import { useReader } from "../../decode/useReader";
 import { Loading, Panel } from "../../design/Panel";
 import { inOneWord, pointersIn } from "../../json/pointer";
 import { ColumnsDialog, knownFields } from "./ColumnsDialog";
+import { DateSearchNotice } from "./DateSearchNotice";
 import { HeldBack } from "./HeldBack";
 import type { ListProps } from "./listProps";
 import { RecordFilters } from "./RecordFilters";
@@ -59,6 +60,7 @@ export function Records() {
     <div className={styles.stack}>
       <RecordFilters topic={topic.name} partitions={topic.partitions} />
       <HeldBack topic={topic.name} />
+      {search.filter !== undefined && <DateSearchNotice topic={topic.name} filter={search.filter} />}
       {search.live !== true && <VolumeBars topic={topic.name} />}
       <div className={styles.split} data-open={place !== null}>
         {list === null ? (

@@ -19,17 +19,19 @@ import { topicSignal } from "../topics/topicSignal";
 import { AddPartitions } from "./AddPartitions";
 import { compactionOf, compactionWords, dirtyShare } from "./compaction";
 import { kept } from "./kept";
+import { RecordCount } from "./RecordCount";
 import styles from "./Topic.module.css";
 
 const ProduceDialog = lazy(() => import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })));
 const CreateTopic = lazy(() => import("../topics/CreateTopic").then((module) => ({ default: module.CreateTopic })));
+const ImportCsv = lazy(() => import("../csv/ImportCsv").then((module) => ({ default: module.ImportCsv })));
 const PurgeTopic = lazy(() => import("./PurgeTopic").then((module) => ({ default: module.PurgeTopic })));
 
 const TICK_MS = 10_000;
 const route = getRouteApi("/topics/$topic");
 const TABS = [
-  { to: "/topics/$topic/partitions", name: "Partitions" },
   { to: "/topics/$topic/records", name: "Records" },
+  { to: "/topics/$topic/partitions", name: "Partitions" },
   { to: "/topics/$topic/table", name: "Table" },
   { to: "/topics/$topic/groups", name: "Groups" },
   { to: "/topics/$topic/keys", name: "Keys" },
@@ -58,7 +60,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const { createsTopics, isRestricted } = useSession();
   const nowMs = useNow(TICK_MS);
   const showsRecords = useMatchRoute()({ to: "/topics/$topic/records" }) !== false;
-  const [dialog, setDialog] = useState<"copy" | "delete" | "grow" | "produce" | "purge" | null>(null);
+  const [dialog, setDialog] = useState<"copy" | "csv" | "delete" | "grow" | "produce" | "purge" | null>(null);
   const compaction = compactionOf(Object.values(about.partitionsById));
   const may = (operation: string) => about.allowed?.includes(operation) !== false;
   return (
@@ -76,6 +78,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
               {may("WRITE") && (
                 <>
                   <Button onClick={() => setDialog("produce")}>Produce</Button>
+                  <Button onClick={() => setDialog("csv")}>Import CSV</Button>
                   <Link to="/follow" search={{ topic: name }} className={styles.action}>
                     Trace a record
                   </Link>
@@ -100,14 +103,16 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
             </div>
           )
         }
-      >
-        {about.internal && <Tag>internal</Tag>}
-        <span>
-          {plural(about.partitions, "partition")}, {plural(about.replicationFactor, "replica")} each
-        </span>
-        <span>{kept(about)}</span>
-      </PageHead>
+      />
       <div className={styles.facts} data-yields={showsRecords}>
+        <p>
+          {about.internal && <Tag>internal</Tag>}
+          <RecordCount topic={about} />
+          <span>
+            {plural(about.partitions, "partition")}, {plural(about.replicationFactor, "replica")} each
+          </span>
+          <span>{kept(about)}</span>
+        </p>
         <Facts>
           <Fact name="Records in">{perSecond(about.recordsInPerS)}</Fact>
           <Fact name="Bytes in">{bytesPerSecond(about.bytesInPerS)}</Fact>
@@ -146,6 +151,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
       </TopicContext>
       <Suspense fallback={null}>
         {dialog === "produce" && <ProduceDialog topic={name} onClose={() => setDialog(null)} />}
+        {dialog === "csv" && <ImportCsv topic={about} onClose={() => setDialog(null)} />}
         {dialog === "copy" && <CreateTopic like={name} onClose={() => setDialog(null)} />}
         {dialog === "purge" && <PurgeTopic topic={about} onClose={() => setDialog(null)} />}
       </Suspense>

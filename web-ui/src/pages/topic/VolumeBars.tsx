@@ -30,9 +30,10 @@ export function VolumeBars({ topic }: { topic: string }) {
           <Button onClick={() => void volume.refetch()}>Refresh</Button>
         </>
       }
+      flush
     >
       {volume.data === undefined ? (
-        <Loading rows={2} />
+        <Loading rows={1} />
       ) : (
         <Bars
           volume={volume.data}

@@ -1,9 +1,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
-import { useEffect, useId, useState } from "react";
+import { useEffect, useState } from "react";
 import { createTopic } from "../../api/admin";
 import { definitionOf } from "../../api/topicFiles";
-import type { Paged, Topic, TopicDetail } from "../../api/types";
+import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
@@ -11,11 +11,11 @@ import { Failure } from "../../design/Pending";
 import { readInteger } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
 import { useLive } from "../../live/useLive";
-import { readSettings, writeSettings } from "./settingLines";
+import { readSettings, settingPairs, writeSettings } from "./settingLines";
+import { TopicField } from "./TopicField";
 import styles from "./Topics.module.css";
 
 const NAME = /^[a-zA-Z0-9._-]{1,249}$/;
-const OFFERED = 20;
 
 /** An empty field is omitted from the request, so the cluster's default applies. */
 function wholeNumber(text: string): number | null | undefined {
@@ -47,7 +47,8 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
   const { settings, problem } = readSettings(lines);
   const isNamed = NAME.test(name) && name !== "." && name !== "..";
   const isSound = clusterId !== undefined && (model === "" || definition !== undefined) && isNamed && partitionCount !== undefined && replication !== undefined && problem === null;
-  const command = taffrail("topic create", [name], { "-p": partitionCount ?? null, "-r": replication ?? null, "-c": Object.entries(settings).map(([setting, value]) => `${setting}=${value}`) });
+  const modelHint = definition !== undefined ? `Uses the partitions, replicas and settings of ${model}` : model !== "" ? `Topic ${model} was not found` : "Optional. Copies its partition count, replication factor and settings, but not its records";
+  const command = taffrail("topic create", [name], { "-p": partitionCount ?? null, "-r": replication ?? null, "-c": settingPairs(settings) });
   return (
     <Confirm
       title={like === "" ? "Create a topic" : `Create a topic like ${like}`}
@@ -55,13 +56,13 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
       action="Create topic"
       change={isSound ? createTopic(clusterId, name, partitionCount, replication, settings) : null}
       command={command}
-      onDone={() => void navigate({ to: "/topics/$topic/partitions", params: { topic: name } })}
+      onDone={() => void navigate({ to: "/topics/$topic/records", params: { topic: name } })}
     >
       <div className={styles.form}>
         <Field label="Name" hint={name !== "" && !isNamed ? "Up to 249 letters, digits, dots, hyphens and underscores" : "The name cannot be changed later"}>
           <input value={name} onChange={(event) => setName(event.target.value.trim())} spellCheck={false} autoComplete="off" />
         </Field>
-        {like === "" && <ModelField value={model} isFound={definition !== undefined} onChange={setModel} />}
+        {like === "" && <TopicField label="Like topic" hint={modelHint} value={model} onChange={setModel} />}
         <Failure of={source} title={`The settings of ${model} could not be loaded`} />
         <div className={styles.pair}>
           <Field label="Partitions" hint={partitionCount === undefined ? "Enter a positive integer" : "Can be increased later, not decreased"}>
@@ -90,19 +91,4 @@ function useModel(clusterId: string | undefined, name: string) {
     staleTime: Infinity,
     gcTime: 0,
   });
-}
-
-function ModelField({ value, isFound, onChange }: { value: string; isFound: boolean; onChange: (topic: string) => void }) {
-  const list = useId();
-  const topics = useLive<Paged<Topic>>("topics", { q: value, limit: OFFERED, offset: 0 });
-  return (
-    <Field label="Like topic" hint={isFound ? `Uses the partitions, replicas and settings of ${value}` : value !== "" ? `Topic ${value} was not found` : "Optional. Copies its partition count, replication factor and settings, but not its records"}>
-      <input list={list} value={value} placeholder="none" onChange={(event) => onChange(event.target.value.trim())} spellCheck={false} autoComplete="off" />
-      <datalist id={list}>
-        {(topics.data?.items ?? []).map((topic) => (
-          <option key={topic.name}>{topic.name}</option>
-        ))}
-      </datalist>
-    </Field>
-  );
 }

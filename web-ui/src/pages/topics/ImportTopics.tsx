@@ -1,8 +1,8 @@
-import { type SyntheticEvent, useState } from "react";
+import { useState } from "react";
 import { type Difference, type ImportedTopic, importTopics, type TopicImport } from "../../api/topicFiles";
 import { useClusterId } from "../../api/useClusterId";
 import { Confirm } from "../../design/Confirm";
-import { Field } from "../../design/Controls";
+import { FileField } from "../../design/FileField";
 import { Tag } from "../../design/Status";
 import { grouped, plural } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
@@ -14,15 +14,6 @@ export function ImportTopics({ onClose }: { onClose: () => void }) {
   const clusterId = useClusterId();
   const [chosen, setChosen] = useState<File | null>(null);
   const change = chosen === null || clusterId === undefined ? null : importTopics(clusterId, chosen);
-  // A browser cannot read a file that was modified after it was chosen, so its content is copied.
-  const choose = async (file: File | undefined) => {
-    if (file !== undefined) setChosen(new File([await file.arrayBuffer()], file.name, { type: "application/json" }));
-  };
-  /** A browser fires no event when the same file is chosen again. */
-  const forget = (event: SyntheticEvent<HTMLInputElement>) => {
-    event.currentTarget.value = "";
-    setChosen(null);
-  };
 
   return (
     <Confirm<TopicImport>
@@ -37,9 +28,7 @@ export function ImportTopics({ onClose }: { onClose: () => void }) {
       {(plan) => (
         <>
           <p>Creates the topics in the file, adds partitions and changes settings. No topics are deleted, and topics that are not in the file are not changed.</p>
-          <Field label="File" hint="A file in the format of “Export”. If you edit the file, select it again.">
-            <input type="file" accept=".json,application/json" className={styles.file} onClick={forget} onDrop={forget} onChange={(event) => void choose(event.target.files?.[0])} />
-          </Field>
+          <FileField hint="A file in the format of “Export”. If you edit the file, select it again." accept=".json,application/json" onChange={setChosen} />
           {plan !== undefined && <Preview plan={plan} />}
         </>
       )}

@@ -35,7 +35,7 @@ const COLUMNS: Column<Topic>[] = [
     cell: (topic) => (
       <span className={styles.name}>
         <Shape signal={topicSignal(topic)} size={9} title={stateWords(topic)} />
-        <Link to="/topics/$topic/partitions" params={{ topic: topic.name }}>
+        <Link to="/topics/$topic/records" params={{ topic: topic.name }}>
           {topic.name}
         </Link>
         {topic.internal && <Tag>internal</Tag>}

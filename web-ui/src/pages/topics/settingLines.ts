@@ -20,7 +20,6 @@ export function readSettings(text: string): SettingLines {
   return { settings, problem: null };
 }
 
-export const writeSettings = (settings: Record<string, string>): string =>
-  Object.entries(settings)
-    .map(([name, value]) => `${name}=${value}`)
-    .join("\n");
+export const settingPairs = (settings: Record<string, string>): string[] => Object.entries(settings).map(([name, value]) => `${name}=${value}`);
+
+export const writeSettings = (settings: Record<string, string>): string => settingPairs(settings).join("\n");

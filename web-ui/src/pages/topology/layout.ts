@@ -60,7 +60,8 @@ export function layout(nodes: Nodes): Layout {
   }
   const gateways = Object.keys(nodes.gateways);
   const controllers = Object.keys(nodes.controllers);
-  const height = Math.max(y, (Math.max(gateways.length, controllers.length) + 1) * (CARD.height + GAP));
+  // The frame around the gateways is at least two cards high, and has its label above them.
+  const height = Math.max(y, Math.max(2, gateways.length, controllers.length) * (CARD.height + GAP) + 2 * RACK_HEAD);
   const inDoor = column(gateways, RACK_PAD + 1, height);
   const top = Math.min(height / 2 - CARD.height, ...inDoor.map((box) => box.y)) - RACK_HEAD;
   const door = { id: "door", x: 1, y: top, width: CARD.width + 2 * RACK_PAD, height: Math.max(2 * CARD.height, inDoor.length * (CARD.height + GAP) - GAP) + RACK_HEAD + RACK_PAD };

@@ -1,11 +1,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
-import { readWebhooks, type Webhook } from "../../api/webhooks";
+import { useState } from "react";
+import { type CreatedWebhook, readWebhooks, type Webhook, WEBHOOKS_KEY } from "../../api/webhooks";
+import { Button } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { count, plural } from "../../format/numbers";
+import { CreateWebhook, SigningSecret } from "./CreateWebhook";
 import { WebhookPanel } from "./WebhookPanel";
 import styles from "./Webhooks.module.css";
 import { pending, webhookSignal } from "./webhookState";
@@ -16,10 +19,10 @@ const REFRESH_MS = 3_000;
 const route = getRouteApi("/webhooks");
 
 const COLUMNS: Column<Webhook>[] = [
-  { key: "name", title: "Webhook", width: "minmax(140px, 1fr)", cell: (row) => <b>{row.name}</b> },
+  { key: "name", title: "Webhook", width: "minmax(140px, 1fr)", narrowWidth: "112px", cell: (row) => <b>{row.name}</b> },
   { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
-  { key: "state", title: "State", width: "110px", cell: (row) => <Status signal={webhookSignal(row)}>{row.state}</Status> },
-  { key: "pending", title: "Pending", width: "90px", numeric: true, cell: (row) => count(pending(row)) },
+  { key: "state", title: "State", width: "110px", narrowWidth: "96px", cell: (row) => <Status signal={webhookSignal(row)}>{row.state}</Status> },
+  { key: "pending", title: "Pending", width: "90px", narrowWidth: "72px", numeric: true, cell: (row) => count(pending(row)) },
   { key: "delivered", title: "Delivered", width: "90px", numeric: true, cell: (row) => count(row.queue?.accepted) },
   { key: "dead", title: "Dead letters", width: "110px", numeric: true, cell: (row) => count(row.queue?.dead_lettered) },
   { key: "url", title: "URL", width: "minmax(220px, 2fr)", cell: (row) => <span className="soft" title={row.url}>{row.url}</span> },
@@ -29,14 +32,16 @@ const COLUMNS: Column<Webhook>[] = [
 export function Webhooks() {
   const search = route.useSearch();
   const navigate = route.useNavigate();
-  const found = useQuery({ queryKey: ["webhooks"], queryFn: ({ signal }) => readWebhooks(signal), refetchInterval: REFRESH_MS });
+  const [isCreating, setCreating] = useState(false);
+  const [created, setCreated] = useState<CreatedWebhook | null>(null);
+  const found = useQuery({ queryKey: WEBHOOKS_KEY, queryFn: ({ signal }) => readWebhooks(signal), refetchInterval: REFRESH_MS });
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
   const webhooks = found.data;
   const failing = webhooks.filter((each) => webhookSignal(each) === "bad").length;
   const chosen = webhooks.find(({ topic, name }) => topic === search.topic && name === search.name);
   return (
     <>
-      <PageHead title="Webhooks">
+      <PageHead title="Webhooks" actions={<Button look="primary" onClick={() => setCreating(true)}>Create webhook</Button>}>
         {plural(webhooks.length, "webhook")}
         {failing > 0 && ` · ${failing} failing`}
       </PageHead>
@@ -52,13 +57,24 @@ export function Webhooks() {
             isMarked={(row) => row === chosen}
             empty={
               <NoneVisible things="webhooks" title="No webhooks yet">
-                Add the endpoint to <code>taffrail.gateway.webhook-targets</code>, and then run <code>taffrail webhook set TOPIC NAME URL</code>.
+                A webhook sends each record of a topic to a URL. Before you create one, add its host to <code>taffrail.gateway.webhook-targets</code>.
               </NoneVisible>
             }
           />
         </Panel>
         {chosen !== undefined && <WebhookPanel key={chosen.group} webhook={chosen} />}
       </div>
+      {isCreating && (
+        <CreateWebhook
+          onClose={() => setCreating(false)}
+          onDone={(webhook) => {
+            setCreated(webhook);
+            void found.refetch();
+            void navigate({ search: { topic: webhook.topic, name: webhook.name } });
+          }}
+        />
+      )}
+      {created !== null && <SigningSecret webhook={created} onClose={() => setCreated(null)} />}
     </>
   );
 }

@@ -104,6 +104,8 @@ class DialogsPageTest {
                             settings(
                                     "gateway.broker-properties",
                                     "--taffrail.gateway.sign-in.mode=optional",
+                                    "--taffrail.gateway.webhook-targets=http://127.0.0.1:"
+                                            + connectPort,
                                     "--taffrail.gateway.connect-url=http://127.0.0.1:"
                                             + connectPort));
             String url = "http://" + services.httpAddresses().getLast();

@@ -378,7 +378,8 @@ class LargestResultsTest {
         if (route.method().equals("GET") || route.pattern().endsWith("/receive")) {
             boolean readsRecords =
                     route.parameters().contains("value_format")
-                            || route.pattern().matches("/ui/.*/(keys|schema-suggestion|volume)");
+                            || route.pattern()
+                                    .matches("/ui/.*/(keys|schema-suggestion|volume|count)");
             query +=
                     route.parameters().contains("from")
                                     && readsRecords

@@ -2,9 +2,11 @@ package io.taffrail.gateway.dashboard.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.taffrail.gateway.app.GatewayProperties;
 import io.taffrail.gateway.app.MemoryGateway;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
@@ -36,9 +38,12 @@ class ConnectorsApiTest {
               "info":{"config":{"connector.class":"FileStreamSink","connection.password":"s3cret"}}}}
             """;
 
+    private static final String PLUGINS = "[{\"class\":\"a.SinkConnector\",\"type\":\"sink\"}]";
+
     private static final String SILENT = "/silent";
 
     private static final List<String> requests = new CopyOnWriteArrayList<>();
+    private static final List<String> bodies = new CopyOnWriteArrayList<>();
     private static HttpServer worker;
     private static String address;
     private static MemoryGateway gateway;
@@ -58,9 +63,20 @@ class ConnectorsApiTest {
                     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
                     requests.add(
                             request + " " + exchange.getRequestHeaders().getFirst("Authorization"));
+                    String body =
+                            new String(
+                                    exchange.getRequestBody().readAllBytes(),
+                                    StandardCharsets.UTF_8);
+                    if (!body.isEmpty()) {
+                        bodies.add(
+                                request + " " + JsonMapper.shared().readTree(body).path("config"));
+                        respondToDefinition(exchange, body);
+                        return;
+                    }
                     boolean isKnown = !request.contains("other");
+                    String known = request.endsWith("/connector-plugins") ? PLUGINS : CONNECTORS;
                     byte[] response =
-                            (isKnown ? CONNECTORS : "{\"message\":\"Unknown connector other\"}")
+                            (isKnown ? known : "{\"message\":\"Unknown connector other\"}")
                                     .getBytes(StandardCharsets.UTF_8);
                     exchange.sendResponseHeaders(isKnown ? 200 : 404, response.length);
                     exchange.getResponseBody().write(response);
@@ -74,6 +90,22 @@ class ConnectorsApiTest {
                                 "taffrail.gateway.connect-url",
                                 "http://a:b@" + address + "/,http://" + address + SILENT));
         client = HttpClient.newHttpClient();
+    }
+
+    private static void respondToDefinition(HttpExchange exchange, String body) throws IOException {
+        boolean isValidation = exchange.getRequestURI().getPath().endsWith("/validate");
+        boolean exists = !isValidation && body.contains("\"name\":\"orders\"");
+        String errors = body.contains("topics") ? "[]" : "[\"Must be set\"]";
+        byte[] response =
+                (exists
+                                ? "{\"message\":\"Connector orders already exists\"}"
+                                : "{\"configs\":[{\"value\":{\"name\":\"topics\",\"errors\":"
+                                        + errors
+                                        + "}}]}")
+                        .getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(exists ? 409 : 200, response.length);
+        exchange.getResponseBody().write(response);
+        exchange.close();
     }
 
     @AfterAll
@@ -125,6 +157,33 @@ class ConnectorsApiTest {
                                 assertThat(rejected.body()).contains("Unknown connector other"));
         assertThat(send("POST", "/ui/v1/connectors/2?connector=orders&change=PAUSE").body())
                 .contains("Connect cluster 2 does not exist");
+    }
+
+    @Test
+    void aConnectorIsCreatedOnlyIfItIsValidAndNew() throws Exception {
+        String valid = "{\"connector.class\":\"Sink\",\"topics\":\"t\"}";
+
+        assertThat(create("new", "{}").body()).contains("connector.class is required");
+        assertThat(create("new", "{\"connector.class\":\"Sink\"}").body())
+                .contains("\"status\":400", "topics: Must be set");
+        assertThat(create("new", "{\"connector.class\":\"Snik\"}").body())
+                .contains("Snik is not installed. Use one of: a.SinkConnector.");
+        assertThat(bodies).noneMatch(each -> each.startsWith("POST"));
+        assertThat(create("orders", valid).body()).contains("\"status\":409", "already exists");
+        assertThat(create("new", valid).statusCode()).isEqualTo(204);
+        assertThat(bodies)
+                .last()
+                .isEqualTo(
+                        "POST /connectors {\"connector.class\":\"Sink\",\"name\":\"new\",\"topics\":\"t\"}");
+    }
+
+    private static HttpResponse<String> create(String name, String config) throws Exception {
+        var request =
+                HttpRequest.newBuilder(gateway.uri("/ui/v1/connectors?connector=" + name))
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString("{\"config\":" + config + "}"))
+                        .build();
+        return client.send(request, BodyHandlers.ofString());
     }
 
     /** The Compose file passes the variable on, whether it is set or not. */

@@ -102,6 +102,8 @@ class SampleApiTest {
         assertThat(volume.at("/records").toString()).isEqualTo("[0,0,3,0]");
         assertThat(volume.at("/unknown").toString()).isEqualTo("[]");
         assertThat(get("/ui/v1/topics/counted/volume?range=60000").at("/records")).hasSize(60);
+        assertThat(get("/ui/v1/topics/counted/count").toString())
+                .isEqualTo("{\"records\":3,\"unknown\":[],\"exact\":true}");
     }
 
     @Test

@@ -14,11 +14,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -88,7 +91,7 @@ public final class ConnectClusters implements AutoCloseable {
 
     private CompletableFuture<ConnectCluster> cluster(int id) {
         ConnectAddress address = addresses.get(id);
-        return send(address, "GET", "/connectors?expand=status&expand=info")
+        return send(address, "GET", "/connectors?expand=status&expand=info", null)
                 .thenApply(connectors -> view(id, address, connectors))
                 .exceptionally(failure ->
                         new ConnectCluster(
@@ -109,6 +112,110 @@ public final class ConnectClusters implements AutoCloseable {
      * @throws ProblemException if the cluster does not exist or rejects the request
      */
     public void change(int cluster, String connector, Change change, PlanRequest request) {
+        ConnectAddress address = address(cluster);
+        String name = encode(connector);
+        request.confirm(() -> {
+            // The hash of the configuration reveals a connector that was replaced.
+            JsonNode config = call(address, "GET", "/connectors/" + name + "/config", null);
+            var settings = new TreeMap<String, JsonNode>();
+            config.properties().forEach(each -> settings.put(each.getKey(), each.getValue()));
+            return new Plan(
+                    "change_connector",
+                    List.of(
+                            Plan.target(
+                                    "address",
+                                    address.url(),
+                                    "connector",
+                                    connector,
+                                    "change",
+                                    change)),
+                    settings.toString());
+        });
+        call(address, change.method, "/connectors/" + name + change.path, null);
+    }
+
+    /**
+     * @param name the connector's class
+     * @param type source or sink
+     */
+    public record ConnectorPlugin(String name, String type) {
+        /** A worker also accepts the simple class name, with or without the suffix Connector. */
+        private boolean hasName(String given) {
+            String simple =
+                    name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
+            return name.equals(given) || simple.equals(given) || simple.equals(given + "Connector");
+        }
+    }
+
+    /** The connector classes that are installed on a cluster's workers. */
+    public List<ConnectorPlugin> plugins(int cluster) {
+        return call(address(cluster), "GET", "/connector-plugins", null)
+                .valueStream()
+                .map(each ->
+                        new ConnectorPlugin(
+                                each.path("class").asString(""), each.path("type").asString("")))
+                .sorted(Comparator.comparing(ConnectorPlugin::name))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Creates a connector. It never replaces one.
+     *
+     * @throws ProblemException 400 if the settings are invalid, 409 if the connector exists
+     */
+    public void create(int cluster, String connector, Map<String, String> settings) {
+        ConnectAddress address = address(cluster);
+        var config = new TreeMap<>(settings);
+        String plugin = config.get("connector.class");
+        String named = config.put("name", connector);
+        if (connector.isBlank()) {
+            throw invalid("The connector's name is empty. Specify a name.");
+        }
+        if (named != null && !named.equals(connector)) {
+            throw invalid(
+                    "The setting name is %s, but the connector is named %s. Use the same name, or remove the setting."
+                            .formatted(named, connector));
+        }
+        if (plugin == null || plugin.isBlank()) {
+            throw invalid("connector.class is required. Set it to an installed connector.");
+        }
+        List<ConnectorPlugin> installed = plugins(cluster);
+        if (installed.stream().noneMatch(each -> each.hasName(plugin))) {
+            throw invalid(
+                    "The connector class %s is not installed. Use one of: %s."
+                            .formatted(
+                                    plugin,
+                                    installed.stream()
+                                            .map(ConnectorPlugin::name)
+                                            .collect(Collectors.joining(", "))));
+        }
+        // Unlike the rejection of a new connector, a validation names the setting of each error.
+        JsonNode validation =
+                call(
+                        address,
+                        "PUT",
+                        "/connector-plugins/" + encode(plugin) + "/config/validate",
+                        config);
+        List<String> errors = new ArrayList<>();
+        for (JsonNode each : validation.path("configs")) {
+            JsonNode value = each.path("value");
+            value.path("errors")
+                    .forEach(error ->
+                            errors.add(
+                                    value.path("name").asString("") + ": " + error.asString("")));
+        }
+        if (!errors.isEmpty()) {
+            throw invalid(String.join("\n", errors));
+        }
+        call(address, "POST", "/connectors", Map.of("name", connector, "config", config));
+    }
+
+    private static ProblemException invalid(String detail) {
+        return new ProblemException(Problem.badRequest(detail));
+    }
+
+    private ConnectAddress address(int cluster) {
         if (cluster < 0 || cluster >= addresses.size()) {
             throw new ProblemException(
                     Problem.notFound(
@@ -117,27 +224,17 @@ public final class ConnectClusters implements AutoCloseable {
                                     + " does not exist: taffrail.gateway.connect-url lists "
                                     + addresses.size()));
         }
-        ConnectAddress address = addresses.get(cluster);
-        String name = URLEncoder.encode(connector, StandardCharsets.UTF_8).replace("+", "%20");
+        return addresses.get(cluster);
+    }
+
+    private static String encode(String segment) {
+        return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private JsonNode call(
+            ConnectAddress address, String method, String path, @Nullable Object body) {
         try {
-            request.confirm(() -> {
-                // The hash of the configuration reveals a connector that was replaced.
-                JsonNode config = send(address, "GET", "/connectors/" + name + "/config").join();
-                var settings = new TreeMap<String, JsonNode>();
-                config.properties().forEach(each -> settings.put(each.getKey(), each.getValue()));
-                return new Plan(
-                        "change_connector",
-                        List.of(
-                                Plan.target(
-                                        "address",
-                                        address.url(),
-                                        "connector",
-                                        connector,
-                                        "change",
-                                        change)),
-                        settings.toString());
-            });
-            send(address, change.method, "/connectors/" + name + change.path).join();
+            return send(address, method, path, body).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof ProblemException rejected
                     ? rejected
@@ -145,7 +242,8 @@ public final class ConnectClusters implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<JsonNode> send(ConnectAddress address, String method, String path) {
+    private CompletableFuture<JsonNode> send(
+            ConnectAddress address, String method, String path, @Nullable Object body) {
         if (client == null) {
             throw new IllegalStateException("no client for address " + address);
         }
@@ -153,7 +251,12 @@ public final class ConnectClusters implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create(address.url() + path))
                         .header("Accept", "application/json")
                         .header("Content-Type", "application/json")
-                        .method(method, BodyPublishers.noBody());
+                        .method(
+                                method,
+                                body == null
+                                        ? BodyPublishers.noBody()
+                                        : BodyPublishers.ofString(
+                                                JsonMapper.shared().writeValueAsString(body)));
         if (address.authorization() != null) {
             request.header("Authorization", address.authorization());
         }
@@ -198,10 +301,20 @@ public final class ConnectClusters implements AutoCloseable {
                                     address
                                             + " rejected this gateway: add credentials to taffrail.gateway.connect-url, as in"
                                             + " http://USER:PASSWORD@HOST:PORT");
+                    case 400 -> Problem.badRequest(detail);
                     case 404 -> Problem.notFound(detail);
+                    // Connect reports an existing connector and a rebalance with the same status.
                     case 409 ->
-                            unavailable(
-                                    "the workers are rebalancing their connectors: retry in a few seconds");
+                            detail.contains("already exists")
+                                    ? new Problem(
+                                            409,
+                                            409,
+                                            "conflict",
+                                            "Connector exists",
+                                            detail + ". Use another name.",
+                                            false)
+                                    : unavailable(
+                                            "the workers are rebalancing their connectors: retry in a few seconds");
                     default -> unavailable(detail);
                 });
     }

@@ -5,12 +5,18 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters.Change;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters.ConnectCluster;
+import io.taffrail.gateway.dashboard.connect.ConnectClusters.ConnectorPlugin;
 import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.rest.v3.StrictRequest;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -21,6 +27,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(path = "/ui/v1/connectors", produces = "application/json")
 @Tag(name = "dashboard")
 public final class ConnectorsController {
+
+    private static final String CLUSTER = "the index of the Connect cluster, starting at 0";
 
     private final ConnectClusters clusters;
 
@@ -37,13 +45,35 @@ public final class ConnectorsController {
         return new Connectors(clusters.all());
     }
 
+    /** The connector classes that are installed on the workers. */
+    public record ConnectorPlugins(List<ConnectorPlugin> plugins) {}
+
+    /** Lists the installed connector classes. */
+    @GetMapping("/{cluster}/plugins")
+    ConnectorPlugins connectorPlugins(@Parameter(description = CLUSTER) @PathVariable int cluster) {
+        return new ConnectorPlugins(clusters.plugins(cluster));
+    }
+
+    /**
+     * @param config the connector's settings, including {@code connector.class}
+     */
+    public record NewConnector(@Nullable Map<String, String> config) implements StrictRequest {}
+
+    /** Validates and creates a connector. */
+    @PostMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void createConnector(
+            @Parameter(description = CLUSTER) @RequestParam(defaultValue = "0") int cluster,
+            @RequestParam String connector,
+            @RequestBody NewConnector body) {
+        clusters.create(cluster, connector, Objects.requireNonNullElse(body.config(), Map.of()));
+    }
+
     /** Pauses, resumes or restarts a connector. */
     @PostMapping("/{cluster}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void change(
-            @Parameter(description = "the index of the Connect cluster, starting at 0")
-                    @PathVariable
-                    int cluster,
+            @Parameter(description = CLUSTER) @PathVariable int cluster,
             @RequestParam String connector,
             @RequestParam Change change) {
         clusters.change(cluster, connector, change, PlanRequest.ofThread());

@@ -9,6 +9,7 @@ import io.taffrail.gateway.dashboard.sample.KeyViews.KeySample;
 import io.taffrail.gateway.dashboard.sample.SchemaSampler;
 import io.taffrail.gateway.dashboard.sample.SchemaSampler.SuggestedSchema;
 import io.taffrail.gateway.dashboard.sample.VolumeCounter;
+import io.taffrail.gateway.dashboard.sample.VolumeCounter.RecordCount;
 import io.taffrail.gateway.dashboard.sample.VolumeCounter.Volume;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -118,6 +119,12 @@ public final class SampleController {
         return query(
                 () -> volumes.count(topic, fromMs, toMs, buckets).get(WAIT_S_MAX, TimeUnit.SECONDS),
                 topic);
+    }
+
+    /** How many records a topic has. */
+    @GetMapping("/topics/{topic}/count")
+    RecordCount recordCount(@PathVariable("topic") String topic) {
+        return query(() -> volumes.total(topic).get(WAIT_S_MAX, TimeUnit.SECONDS), topic);
     }
 
     private static void requireWithin(String name, int number, int max) {

@@ -52,6 +52,42 @@ public final class VolumeCounter {
             long fromMs, long bucketMs, List<Long> records, List<Integer> unknown, boolean exact) {}
 
     /**
+     * @param records the committed records of the partitions that responded
+     * @param unknown partitions without a response, which are not counted
+     * @param exact false if the count is a difference of offsets, and so an upper limit
+     */
+    public record RecordCount(long records, List<Integer> unknown, boolean exact) {}
+
+    /** Counts all records of a topic, regardless of their timestamps. */
+    public CompletableFuture<CallResult<RecordCount>> total(String name) {
+        TopicImage topic = metadata.image().topic(name);
+        if (topic == null) {
+            return unknownTopic(name);
+        }
+        List<TopicPartition> partitions = partitionsOf(topic);
+        return reader.offsets(partitions, PartitionReader.EARLIEST)
+                .thenCombine(reader.offsets(partitions, PartitionReader.LATEST), List::of)
+                .thenCompose(borders -> volume(0, 0, partitions, borders))
+                .thenApply(all ->
+                        CallResult.of(
+                                new RecordCount(
+                                        all.records().getFirst(), all.unknown(), all.exact())));
+    }
+
+    private static <T> CompletableFuture<CallResult<T>> unknownTopic(String name) {
+        return CompletableFuture.completedFuture(
+                CallResult.failure(
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                        "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
+    }
+
+    private static List<TopicPartition> partitionsOf(TopicImage topic) {
+        return topic.partitions().stream()
+                .map(each -> new TopicPartition(topic.name(), each.partition()))
+                .toList();
+    }
+
+    /**
      * Looks up the offsets at each interval boundary.
      *
      * @param fromMs in epoch milliseconds
@@ -62,15 +98,9 @@ public final class VolumeCounter {
             String name, long fromMs, long toMs, int bucketsMax) {
         TopicImage topic = metadata.image().topic(name);
         if (topic == null) {
-            return CompletableFuture.completedFuture(
-                    CallResult.failure(
-                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                            "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
+            return unknownTopic(name);
         }
-        List<TopicPartition> partitions =
-                topic.partitions().stream()
-                        .map(each -> new TopicPartition(name, each.partition()))
-                        .toList();
+        List<TopicPartition> partitions = partitionsOf(topic);
         int affordable = Math.clamp(LOOKUPS_MAX / Math.max(1, partitions.size()), 1, bucketsMax);
         long bucketMs = Math.ceilDiv(toMs - fromMs, affordable);
         int buckets = (int) Math.ceilDiv(toMs - fromMs, bucketMs);

@@ -1,0 +1,91 @@
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useNavigate } from "@tanstack/react-router";
+import { useId, useState } from "react";
+import { type CsvOptions, importCsv, previewCsv } from "../../api/csv";
+import type { Topic } from "../../api/types";
+import { useSettled } from "../../app/useSettled";
+import { Confirm } from "../../design/Confirm";
+import { Field } from "../../design/Controls";
+import { FileField } from "../../design/FileField";
+import { Notice } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
+import { plural } from "../../format/numbers";
+import styles from "./Csv.module.css";
+import { CsvOptionFields } from "./CsvOptionFields";
+import { Preview } from "./Preview";
+import { retentionWarnings } from "./retentionWarnings";
+
+const DEFAULTS: CsvOptions = { key_column: "", infer_types: "true", separator: "", header_line: "", decimal: "", date_order: "", time_zone: "", pad_rows: "", encoding: "" };
+
+/** Imports a CSV file, after a dry run of the same request has validated all rows. */
+export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => void }) {
+  const cache = useQueryClient();
+  const navigate = useNavigate();
+  const names = useId();
+  const [file, setFile] = useState<File | null>(null);
+  // Counts the changes that the options do not show: another file, or a new schema.
+  const [revision, setRevision] = useState(0);
+  const [options, setOptions] = useState(DEFAULTS);
+  const change = file === null ? null : importCsv(topic.name, file, options);
+  const request = JSON.stringify([revision, options]);
+  const isSettled = useSettled(request) === request;
+  const previewed = useQuery({
+    queryKey: ["csv", names, request],
+    queryFn: ({ signal }) => previewCsv(change!, signal),
+    enabled: change !== null && isSettled,
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+    retry: false,
+  });
+  const preview = previewed.data;
+  const set = (changed: Partial<CsvOptions>) => setOptions({ ...options, ...changed });
+  return (
+    <Confirm
+      title={`Import CSV into ${topic.name}`}
+      onClose={onClose}
+      wide
+      action={preview === undefined ? "Import" : `Import ${plural(preview.rows, "record")}`}
+      change={preview === undefined || preview.rows === 0 ? null : change}
+      onDone={() => {
+        for (const key of ["records", "volume"]) void cache.invalidateQueries({ queryKey: [key] });
+        void navigate({ to: "/topics/$topic/records", params: { topic: topic.name } });
+      }}
+    >
+      <FileField
+        hint="Each row becomes one record. The encoding, the separator and the header are detected."
+        accept=".csv,.tsv,.txt,text/csv"
+        onChange={(chosen) => {
+          setFile(chosen);
+          setRevision((old) => old + 1);
+        }}
+      />
+      <div className={styles.fields}>
+        <Field label="Key column">
+          <input list={names} value={options.key_column} placeholder="none" onChange={(event) => set({ key_column: event.target.value })} spellCheck={false} autoComplete="off" />
+          <datalist id={names}>
+            {preview?.columns.map(({ name }) => (
+              <option key={name}>{name}</option>
+            ))}
+          </datalist>
+        </Field>
+        {preview?.has_schema !== true && (
+          <label className={styles.check}>
+            <input type="checkbox" checked={options.infer_types !== ""} onChange={(event) => set({ infer_types: event.target.checked ? "true" : "" })} />
+            Infer numbers, booleans and dates
+          </label>
+        )}
+      </div>
+      <details className={styles.more}>
+        <summary>File format</summary>
+        <CsvOptionFields options={options} onChange={set} />
+      </details>
+      <div className={styles.notices}>
+        {[...retentionWarnings(topic), ...(preview?.warnings ?? [])].map((warning) => (
+          <Notice key={warning}>{warning}</Notice>
+        ))}
+      </div>
+      {file !== null && preview === undefined && <Pending of={previewed} rows={4} />}
+      {preview !== undefined && <Preview topic={topic.name} preview={preview} infersTypes={options.infer_types !== ""} onRegistered={() => setRevision(revision + 1)} />}
+    </Confirm>
+  );
+}

@@ -1,0 +1,33 @@
+import { useState } from "react";
+import { alreadyExists } from "../../api/plan";
+import { createQueue } from "../../api/queues";
+import { Confirm } from "../../design/Confirm";
+import { Field } from "../../design/Controls";
+import { taffrail } from "../../format/shell";
+import { settingPairs } from "../topics/settingLines";
+import { TopicField } from "../topics/TopicField";
+import { useQueueSettings } from "./useQueueSettings";
+
+export function CreateQueue({ onClose, onDone }: { onClose: () => void; onDone: (topic: string, group: string) => void }) {
+  const [topic, setTopic] = useState("");
+  const [typedGroup, setGroup] = useState("");
+  const group = typedGroup.trim();
+  const { configs, fields } = useQueueSettings("share.ordering=key", "They apply to all queues of the group.");
+  return (
+    <Confirm
+      title="Create a queue"
+      onClose={onClose}
+      action="Create queue"
+      change={topic !== "" && group !== "" && configs !== null ? createQueue(topic, group, configs) : null}
+      mismatch={({ targets: [queue] }) => (queue?.exists === true ? alreadyExists(`Group ${group} already has a queue on ${topic}. Use another group.`) : null)}
+      command={taffrail("queue create", [topic, group], { "-c": settingPairs(configs ?? {}) })}
+      onDone={() => onDone(topic, group)}
+    >
+      <TopicField hint="The topic whose records the workers process" value={topic} onChange={setTopic} />
+      <Field label="Group" hint="The name that the workers share. Each record goes to one of them">
+        <input value={typedGroup} onChange={(event) => setGroup(event.target.value)} spellCheck={false} autoComplete="off" />
+      </Field>
+      {fields}
+    </Confirm>
+  );
+}

@@ -1,0 +1,33 @@
+import { type ReactNode, useState } from "react";
+import { Field, Select } from "../../design/Controls";
+import { readSettings } from "../topics/settingLines";
+
+const STARTS = [
+  { value: "earliest", name: "The earliest record" },
+  { value: "latest", name: "The next new record" },
+];
+
+/**
+ * The fields for the group settings of a new queue or webhook. Defaults are omitted, because any setting requires
+ * ALTER_CONFIGS on the group.
+ *
+ * @returns `configs` is null while a line is invalid
+ */
+export function useQueueSettings(example: string, hint: string): { configs: Record<string, string> | null; fields: ReactNode } {
+  const [start, setStart] = useState("earliest");
+  const [lines, setLines] = useState("");
+  const { settings, problem } = readSettings(lines);
+  return {
+    configs: problem === null ? { ...(start === "earliest" ? {} : { "share.auto.offset.reset": start }), ...settings } : null,
+    fields: (
+      <>
+        <Field label="Start at">
+          <Select label="Start at" value={start} options={STARTS} onChange={setStart} />
+        </Field>
+        <Field label="Settings" hint={problem ?? `Optional, one per line. ${hint}`}>
+          <textarea rows={2} value={lines} placeholder={example} aria-invalid={problem !== null} onChange={(event) => setLines(event.target.value)} spellCheck={false} />
+        </Field>
+      </>
+    ),
+  };
+}
