@@ -67,6 +67,17 @@ check_kubernetes_programs() {
   has_kubernetes || lacks 'Helm, kubectl, kube-apiserver, kube-controller-manager and etcd' - - - - "add them to PATH, or install micromamba and run: $*"
 }
 
+check_seaweedfs() {
+  seaweedfs=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/seaweedfs
+  set -- micromamba create -y -q -p "$seaweedfs" --override-channels -c conda-forge seaweedfs
+  export PATH="$PATH:$seaweedfs/bin"
+  if ! has weed && has micromamba; then
+    echo "test: installing SeaweedFS in $seaweedfs" >&2
+    "$@" >/dev/null </dev/null || true
+  fi
+  has weed || lacks SeaweedFS - - - seaweedfs "add weed to PATH, or install micromamba and run: $*"
+}
+
 check_test_programs() {
   has bash || lacks bash bash bash bash bash
   has openssl || lacks openssl openssl openssl openssl openssl
@@ -80,6 +91,7 @@ check_test_programs() {
     has busybox || lacks BusyBox busybox busybox busybox -
   fi
   if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
+  if [ "$mode" = swarm ]; then check_seaweedfs; fi
   # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.
   [ "$package_manager" = apt-get ] || return 0
   if [ "$mode" = swarm ]; then has lintian || lacks lintian lintian - - -; fi

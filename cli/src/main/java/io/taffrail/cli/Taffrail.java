@@ -1,8 +1,11 @@
 package io.taffrail.cli;
 
+import io.taffrail.backup.run.BackupException;
 import io.taffrail.cli.access.ApiKeyCommand;
 import io.taffrail.cli.access.QuotaCommand;
 import io.taffrail.cli.access.UserGroupCommand;
+import io.taffrail.cli.backup.BackupCommand;
+import io.taffrail.cli.backup.RestoreCommand;
 import io.taffrail.cli.bench.BenchCommand;
 import io.taffrail.cli.cluster.ClusterCommand;
 import io.taffrail.cli.command.CommandConfig;
@@ -66,6 +69,8 @@ public final class Taffrail {
                     BrokerCommand.class,
                     QuorumCommand.class,
                     LauncherCommand.Gateway.class,
+                    BackupCommand.class,
+                    RestoreCommand.class,
                     StrayCommand.class,
                     TransactionCommand.class,
                     QueueAdminCommand.class,
@@ -213,6 +218,7 @@ public final class Taffrail {
         boolean isExpected =
                 innermost instanceof KafkaException
                         || innermost instanceof CommandFailure
+                        || innermost instanceof BackupException
                         || innermost instanceof TextException
                         || innermost instanceof PlanException;
         return isExpected ? message : name + ": " + message;

@@ -32,7 +32,7 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Opens a {@code file:} or {@code s3:} URL, or an absolute path. */
     static ObjectStore open(String url, S3Options s3) {
-        if (url.matches("(?s)[^/]*//[^/]*@.*")) {
+        if (url.matches("(?s)[^/]*//([^/]*|[^/]*:.*)@.*")) {
             throw new BackupException(
                     "The target must not contain credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY instead.");
         }

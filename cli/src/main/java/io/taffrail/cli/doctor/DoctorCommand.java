@@ -1,5 +1,14 @@
 package io.taffrail.cli.doctor;
 
+import io.taffrail.backup.Backup;
+import io.taffrail.backup.Repository;
+import io.taffrail.backup.api.Connections;
+import io.taffrail.backup.api.SocketConnections;
+import io.taffrail.backup.run.BackupException;
+import io.taffrail.backup.run.Limits;
+import io.taffrail.backup.run.Run;
+import io.taffrail.backup.store.ObjectStore;
+import io.taffrail.cli.backup.TargetOptions;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
@@ -11,6 +20,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.requests.MetadataResponse;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +36,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
 
+    private static final long BACKUP_TIMEOUT_MS = 5_000;
+
     @Mixin private TargetCluster on = new TargetCluster();
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
@@ -34,6 +46,14 @@ public final class DoctorCommand implements Callable<Integer> {
             names = "--write",
             description = "Also produce and consume one record, in a temporary topic.")
     private boolean write;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "TARGET",
+            description = "Also check that this cluster can be backed up to the target.")
+    private @Nullable String backupTarget;
+
+    @Mixin private TargetOptions backupOptions = new TargetOptions();
 
     private final List<StepResult> findings = new ArrayList<>();
 
@@ -59,7 +79,28 @@ public final class DoctorCommand implements Callable<Integer> {
                 report(RoundTripCheck.run(admin, on.properties()));
             }
         }
+        if (backupTarget != null) {
+            report(checkBackup(backupTarget));
+        }
         return findings.stream().anyMatch(each -> each.outcome() == Outcome.WRONG) ? 1 : 0;
+    }
+
+    private StepResult checkBackup(String target) {
+        Run run = Run.inRealTime(Limits.of(1, BACKUP_TIMEOUT_MS, 0));
+        try (ObjectStore store = backupOptions.open(target);
+                Connections connections = new SocketConnections(on.properties())) {
+            var repository = new Repository(store, run);
+            repository.checkAccess();
+            new Backup(connections, repository, backupOptions.secrets(), run).plan(true);
+            return StepResult.ok(
+                    "backup",
+                    "the cluster can be read, and objects in "
+                            + store.url()
+                            + " can be written, read, listed and deleted");
+        } catch (BackupException e) {
+            return StepResult.failed(
+                    "backup", String.valueOf(e.getMessage()), "See docs/guides/backup.md.");
+        }
     }
 
     /** A step runs only if the previous one succeeded. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @Tag("alone")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The fault runner needs setsid and /proc")
-class FaultRunTest {
+public class FaultRunTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -77,6 +77,18 @@ class FaultRunTest {
     }
 
     private void run(int minutesMax, long defaultSeed, String options) {
+        run(directory, List.of(), minutesMax, defaultSeed, options);
+    }
+
+    /**
+     * @param variables each as NAME=VALUE
+     */
+    public static void run(
+            Path directory,
+            List<String> variables,
+            int minutesMax,
+            long defaultSeed,
+            String options) {
         // On the SIGTERM of `timeout`, the runner stops its nodes and unmounts their disks.
         List<String> command =
                 new ArrayList<>(
@@ -100,6 +112,7 @@ class FaultRunTest {
                                 directory.toString(),
                                 "--seed",
                                 Long.getLong("seed", defaultSeed).toString()));
+        command.addAll(command.indexOf("env") + 1, variables);
         command.addAll(List.of(options.split(" ")));
 
         Program run = Program.runWithin((minutesMax + 1) * 60, command.toArray(String[]::new));

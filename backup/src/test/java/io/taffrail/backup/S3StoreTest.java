@@ -1,0 +1,121 @@
+package io.taffrail.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
+import io.taffrail.backup.store.ObjectStore;
+import io.taffrail.backup.store.S3Options;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the client sends to a compatible server. S3BackupTest uses a real one. */
+class S3StoreTest {
+
+    private final List<Headers> requests = new CopyOnWriteArrayList<>();
+    private HttpServer server;
+    private ObjectStore store;
+
+    @BeforeEach
+    void start() throws IOException {
+        System.setProperty("aws.accessKeyId", "the-access-key");
+        System.setProperty("aws.secretAccessKey", "the-secret");
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        respond("/bucket/prefix/put", _ -> "", 200);
+        respond("/bucket/prefix/missing", _ -> "<Error><Code>NoSuchKey</Code></Error>", 404);
+        respond(
+                "/bucket/prefix/denied",
+                _ ->
+                        "<Error><Code>InvalidAccessKeyId</Code><Message>the-access-key</Message></Error>",
+                403);
+        respond(
+                "/bucket",
+                query ->
+                        query.contains("continuation-token=next")
+                                ? page("b", "<IsTruncated>false</IsTruncated>")
+                                : page(
+                                        "a",
+                                        "<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>"),
+                200);
+        server.start();
+        store =
+                ObjectStore.open(
+                        "s3://bucket/prefix/",
+                        new S3Options(
+                                "http://127.0.0.1:" + server.getAddress().getPort(),
+                                "us-east-1",
+                                S3Options.Credentials.environment));
+    }
+
+    private static String page(String key, String rest) {
+        return "<ListBucketResult><Contents><Key>prefix/data/%s</Key><Size>3</Size></Contents>%s</ListBucketResult>"
+                .formatted(key, rest);
+    }
+
+    private void respond(String path, UnaryOperator<String> bodyOfQuery, int status) {
+        server.createContext(
+                path,
+                exchange -> {
+                    try (exchange) {
+                        exchange.getRequestBody().readAllBytes();
+                        requests.add(exchange.getRequestHeaders());
+                        byte[] body =
+                                bodyOfQuery
+                                        .apply(String.valueOf(exchange.getRequestURI().getQuery()))
+                                        .getBytes(StandardCharsets.UTF_8);
+                        exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+                        exchange.getResponseBody().write(body);
+                    }
+                });
+    }
+
+    @AfterEach
+    void stop() {
+        store.close();
+        server.stop(0);
+        List.of("aws.accessKeyId", "aws.secretAccessKey").forEach(System::clearProperty);
+    }
+
+    @Test
+    void anUploadHasAnMd5AndNeitherChunksNorTrailingChecksums() throws IOException {
+        store.put("put", "abcdef".getBytes(StandardCharsets.UTF_8), 3);
+
+        Headers sent = requests.getFirst();
+        // The digest of "abc" from RFC 1321.
+        assertThat(
+                        HexFormat.of()
+                                .formatHex(
+                                        Base64.getDecoder().decode(sent.getFirst("Content-MD5"))))
+                .isEqualTo("900150983cd24fb0d6963f7d28e17f72");
+        assertThat(sent.getFirst("Content-Length")).isEqualTo("3");
+        assertThat(sent.keySet())
+                .noneMatch(name -> name.matches("(?i).*(checksum|trailer|encoding).*"));
+    }
+
+    @Test
+    void aListingFollowsTheTokenOfAShortPage() throws IOException {
+        assertThat(store.list("data/")).isEqualTo(Map.of("data/a", 3L, "data/b", 3L));
+    }
+
+    @Test
+    void aDenialIsNotAMissingObjectAndRepeatsNoCredential() throws IOException {
+        assertThat(store.get("missing")).isNull();
+        assertThatThrownBy(() -> store.get("denied"))
+                .hasMessageContaining("403 (InvalidAccessKeyId)")
+                .hasMessageNotContaining("the-access-key")
+                .hasNoCause();
+        assertThatThrownBy(() -> ObjectStore.open("s3://key:se/cret@bucket", null))
+                .hasMessageNotContaining("cret@");
+    }
+}
