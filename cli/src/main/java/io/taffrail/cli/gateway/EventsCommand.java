@@ -117,7 +117,7 @@ public final class EventsCommand implements Callable<Integer> {
         }
         as.print(
                 line,
-                "%-24s %s, by %s"
+                "%-24s  %s, by %s"
                         .formatted(
                                 time,
                                 event.path("text").asString(""),
