@@ -87,6 +87,8 @@ export interface Overview {
   openListeners: string[];
   /** Null if alerts are not published. */
   alertTopic?: Maybe<string>;
+  /** When the last successful backup began; null if there is none. */
+  lastBackupMs?: Maybe<number>;
 }
 
 export interface ControllerNode {

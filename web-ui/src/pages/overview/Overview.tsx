@@ -7,7 +7,7 @@ import { Pending } from "../../design/Pending";
 import { Spark } from "../../design/Spark";
 import { Shape } from "../../design/Status";
 import { bytesPerSecond, count, grouped, perSecond, plural } from "../../format/numbers";
-import { seconds } from "../../format/times";
+import { ago, dateTime, seconds } from "../../format/times";
 import { useIsLost, useLive } from "../../live/useLive";
 import { EventList } from "../events/EventList";
 import { GroupsNotMeasured, MEASURED_GROUPS_MAX } from "../groups/GroupsNotMeasured";
@@ -39,7 +39,7 @@ export function Overview() {
   const latest = useLive<EventPage>("events", EVENTS);
   const isLost = useIsLost();
   if (overview.data === undefined) return <Pending of={overview} rows={12} />;
-  const { health, counts, rates, worstLags, events, alertTopic } = overview.data;
+  const { health, counts, rates, worstLags, events, alertTopic, lastBackupMs, timeMs } = overview.data;
   const values = (name: string) => series.data?.series[name] ?? [];
   const isEmpty = counts.topics === 0;
   const problems = health.details ?? [];
@@ -58,6 +58,12 @@ export function Overview() {
           <Tally name="Groups" value={counts.groups} />
           <Tally name="Under-replicated" value={counts.underReplicated} isBad={counts.underReplicated > 0} />
           <Tally name="Offline" value={counts.offline} isBad={counts.offline > 0} />
+          {lastBackupMs != null && (
+            <div title={dateTime(lastBackupMs)}>
+              <dt>Last backup</dt>
+              <dd>{ago(lastBackupMs, timeMs)}</dd>
+            </div>
+          )}
         </dl>
       </section>
 

@@ -9,6 +9,7 @@ import io.taffrail.standalone.TaffrailCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -199,6 +200,8 @@ class BackupTest {
                 .untilAsserted(() ->
                         assertThat(site.runAs(ADMIN, "cluster", "health").output())
                                 .doesNotContain("backup"));
+        assertThat(site.call("GET", "/ui/v1/overview", "").get("lastBackupMs").asLong())
+                .isEqualTo(Instant.parse(second.get("started_at").asString()).toEpochMilli());
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Throughput;
 import io.taffrail.gateway.dashboard.EventViews.Event;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -91,7 +92,8 @@ record ClusterViewBuilder(
                 diagnosis.facts().disks(),
                 events,
                 OpenListeners.of(image, quorum.controllerViews(), listensOn),
-                alertTopic.isEmpty() ? null : alertTopic);
+                alertTopic.isEmpty() ? null : alertTopic,
+                BackupConfigs.lastMs(image) > 0 ? BackupConfigs.lastMs(image) : null);
     }
 
     /**

@@ -34,7 +34,8 @@ public final class ClusterViews {
             Map<Integer, Map<String, Disk>> disks,
             List<Event> events,
             List<String> openListeners,
-            @Nullable String alertTopic) {}
+            @Nullable String alertTopic,
+            @Nullable Long lastBackupMs) {}
 
     /**
      * @param level ok, warn or bad
