@@ -56,19 +56,31 @@ final class DiskUsage {
     /** A raised limit counts as used space, so that warnings come before producers are rejected. */
     private static long usableBytes(LogDirectory directory) {
         long withheldBytes = directory.volume().space().withheldBytes();
-        return Math.max(0, directory.path().toFile().getUsableSpace() - withheldBytes);
+        try {
+            return Math.max(0, directory.volume().usableBytes(directory.path()) - withheldBytes);
+        } catch (IOException e) {
+            return -1;
+        }
+    }
+
+    private static long totalBytes(LogDirectory directory) {
+        try {
+            return directory.volume().totalBytes(directory.path());
+        } catch (IOException e) {
+            return -1;
+        }
     }
 
     /** The disk usage of each directory, without reading any log; for metrics. */
     List<DirectoryUse> disks() {
         var disks = new ArrayList<DirectoryUse>();
         for (LogDirectory directory : dirs.directories()) {
-            var path = directory.path().toFile();
+
             disks.add(
                     new DirectoryUse(
-                            path.getPath(),
+                            directory.path().toString(),
                             directory.isOffline(),
-                            path.getTotalSpace(),
+                            totalBytes(directory),
                             usableBytes(directory),
                             List.of()));
         }
@@ -92,7 +104,7 @@ final class DiskUsage {
                     new DirectoryUse(
                             directory.path().toString(),
                             directory.isOffline(),
-                            directory.path().toFile().getTotalSpace(),
+                            totalBytes(directory),
                             usableBytes(directory),
                             logs));
         }
