@@ -153,8 +153,8 @@ final class FaultCluster implements AutoCloseable {
     private static List<Node> startedNodes(Path home, Path directory) {
         try (Stream<Path> directories = Files.list(directory)) {
             return directories
-                    .filter(folder -> Files.exists(folder.resolve("pid")))
-                    .map(folder -> new Node(home, folder))
+                    .filter(nodeDirectory -> Files.exists(nodeDirectory.resolve("pid")))
+                    .map(nodeDirectory -> new Node(home, nodeDirectory))
                     .filter(node -> node.handle().isPresent())
                     .sorted(Comparator.comparing(Node::name))
                     .toList();

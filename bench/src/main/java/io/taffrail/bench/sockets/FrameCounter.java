@@ -1,5 +1,6 @@
 package io.taffrail.bench.sockets;
 
+import io.taffrail.bench.FrameParser;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -12,21 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameCounter {
 
-    private static final int OPCODE_MASK = 0x0f;
-    private static final int CLOSE = 8;
-    private static final int PING = 9;
-    private static final int HEADER_BYTES_MAX = 10;
-
     private final byte mark;
-    private final byte[] header = new byte[HEADER_BYTES_MAX];
-    private int headerLength;
-    private long payloadLeft;
-    private boolean isCounted;
+    private final FrameParser parser = new FrameParser(this::onPart);
+    private final FrameParser.Listener control = FrameParser.joining(this::onControlFrame);
+    private final Queue<byte[]> pings = new ArrayDeque<>();
     private boolean isClosed;
     private long records;
     private long bytes;
-    private @Nullable ByteBuffer partialPing;
-    private final Queue<byte[]> pings = new ArrayDeque<>();
 
     FrameCounter(byte mark) {
         this.mark = mark;
@@ -35,54 +28,26 @@ final class FrameCounter {
     /** Consumes all remaining bytes of the buffer. */
     void read(ByteBuffer received) {
         bytes += received.remaining();
-        while (received.hasRemaining()) {
-            if (payloadLeft > 0) {
-                skipPayload(received);
-            } else {
-                readHeader(received);
-            }
-            if (partialPing != null && payloadLeft == 0) {
-                pings.add(partialPing.array());
-                partialPing = null;
-            }
-        }
+        parser.read(received);
     }
 
-    private void skipPayload(ByteBuffer received) {
-        int from = received.position();
-        int to = from + (int) Math.min(payloadLeft, received.remaining());
-        if (isCounted) {
-            int found = 0;
-            for (int i = from; i < to; i++) {
-                found += received.get(i) == mark ? 1 : 0;
-            }
-            records += found;
-        } else if (partialPing != null) {
-            partialPing.put(received.slice(from, to - from));
+    private void onPart(int opcode, ByteBuffer part, boolean isLast) {
+        if (opcode >= FrameParser.CLOSE) {
+            control.onPart(opcode, part, isLast);
+            return;
         }
-        payloadLeft -= to - from;
-        received.position(to);
+        int found = 0;
+        for (int i = 0; i < part.limit(); i++) {
+            found += part.get(i) == mark ? 1 : 0;
+        }
+        records += found;
     }
 
-    private void readHeader(ByteBuffer received) {
-        header[headerLength++] = received.get();
-        if (headerLength < 2) {
-            return;
+    private void onControlFrame(byte[] payload, int opcode) {
+        isClosed |= opcode == FrameParser.CLOSE;
+        if (opcode == FrameParser.PING) {
+            pings.add(payload);
         }
-        int shortLength = header[1] & 0x7f;
-        int length = shortLength < 126 ? 2 : shortLength == 126 ? 4 : HEADER_BYTES_MAX;
-        if (headerLength < length) {
-            return;
-        }
-        headerLength = 0;
-        payloadLeft = length == 2 ? shortLength : 0;
-        for (int i = 2; i < length; i++) {
-            payloadLeft = payloadLeft << 8 | header[i] & 0xff;
-        }
-        int opcode = header[0] & OPCODE_MASK;
-        isCounted = opcode < CLOSE;
-        partialPing = opcode == PING ? ByteBuffer.allocate((int) payloadLeft) : null;
-        isClosed |= opcode == CLOSE;
     }
 
     /** The payload of the oldest ping that needs a response. */

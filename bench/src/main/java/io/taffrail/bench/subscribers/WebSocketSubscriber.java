@@ -1,5 +1,6 @@
 package io.taffrail.bench.subscribers;
 
+import io.taffrail.bench.FrameParser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
@@ -26,7 +27,7 @@ final class WebSocketSubscriber {
     private final Listener listener;
     private final StringBuilder head = new StringBuilder();
     private final BitSet assigned = new BitSet();
-    private FrameAssembler frames = new FrameAssembler();
+    private FrameParser frames = newParser();
     private @Nullable SocketChannel channel;
     private @Nullable String token;
     private boolean isOpen;
@@ -84,7 +85,7 @@ final class WebSocketSubscriber {
         isEnding = false;
         isRejected = false;
         head.setLength(0);
-        frames = new FrameAssembler();
+        frames = newParser();
         SocketChannel opening = SocketChannel.open();
         channel = opening;
         opening.configureBlocking(false);
@@ -133,7 +134,7 @@ final class WebSocketSubscriber {
         if (!isOpen && !readHead(buffer)) {
             return true;
         }
-        frames.read(buffer, this::frame);
+        frames.read(buffer);
         return !isEnding;
     }
 
@@ -151,17 +152,21 @@ final class WebSocketSubscriber {
                 return true;
             }
             if (length > HEAD_BYTES_MAX) {
-                throw new IOException("an answer without an end: " + head);
+                throw new IOException("response headers without an end: " + head);
             }
         }
         return false;
     }
 
-    private void frame(int opcode, byte[] bytes, int from, int to) {
+    private FrameParser newParser() {
+        return new FrameParser(FrameParser.joining(this::frame));
+    }
+
+    private void frame(byte[] payload, int opcode) {
         switch (opcode) {
-            case FrameAssembler.PING -> pong(bytes, from, to - from);
-            case FrameAssembler.CLOSE -> isEnding = true;
-            case FrameAssembler.TEXT -> text(new FrameText(bytes, from, to));
+            case FrameParser.PING -> pong(payload);
+            case FrameParser.CLOSE -> isEnding = true;
+            case FrameParser.TEXT -> text(new FrameText(payload, 0, payload.length));
             default -> listener.unexpected(this, "opcode " + opcode);
         }
     }
@@ -195,11 +200,12 @@ final class WebSocketSubscriber {
         listener.changed(this, partition, isAssigned);
     }
 
-    private void pong(byte[] payload, int from, int length) {
+    private void pong(byte[] payload) {
+        int length = payload.length;
         ByteBuffer frame =
                 ByteBuffer.allocate(6 + length).put((byte) 0x8a).put((byte) (0x80 | length));
         // A mask of zeros leaves the payload unchanged.
-        frame.putInt(0).put(payload, from, length).flip();
+        frame.putInt(0).put(payload).flip();
         SocketChannel writing = channel;
         try {
             if (writing != null) {

@@ -1,5 +1,8 @@
 package io.taffrail.standalone.cluster;
 
+import static io.taffrail.standalone.cluster.SteadyLoads.awaitProgress;
+import static io.taffrail.standalone.cluster.SteadyLoads.startLoad;
+import static io.taffrail.standalone.cluster.SteadyLoads.stopAndCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,27 +35,27 @@ class FailoverTest {
     @Test
     void aTopicSurvivesTheLossOfSuccessiveLeaders() throws Exception {
         cluster.createTopic("brokers", 1);
-        try (var load = new RecordedLoad(cluster.bootstrapServers(), "brokers")) {
+        try (var load = startLoad(cluster.bootstrapServers(), "brokers")) {
             load.forgetGaps();
             for (int i = 0; i < LEADERS_KILLED; i++) {
                 String leader = "broker-" + cluster.partition("brokers", 0).leader().id();
                 cluster.run("kill", leader);
-                load.awaitAcknowledged(200);
+                awaitProgress(load);
                 cluster.run("start", leader);
                 cluster.awaitInSync("brokers");
             }
-            System.out.println("leaders killed: " + load.stopAndCheck());
+            System.out.println("leaders killed: " + stopAndCheck(load));
         }
     }
 
     @Test
     void producersDoNotNoticeTheLossOfAControllerOrAGateway() throws Exception {
         cluster.createTopic("others", 1);
-        try (var load = new RecordedLoad(cluster.bootstrapServers(), "others")) {
+        try (var load = startLoad(cluster.bootstrapServers(), "others")) {
             load.forgetGaps();
             String active = cluster.activeController();
             cluster.run("kill", active, "gateway-1");
-            load.awaitAcknowledged(200);
+            awaitProgress(load);
             cluster.createTopic("made-by-the-next-controller", 1);
             assertThat(
                             Program.shell(
@@ -62,8 +65,8 @@ class FailoverTest {
                                     .output())
                     .contains("\"offset\":0");
             cluster.run("start", active, "gateway-1");
-            load.awaitAcknowledged(200);
-            System.out.println("controller and gateway killed: " + load.stopAndCheck());
+            awaitProgress(load);
+            System.out.println("controller and gateway killed: " + stopAndCheck(load));
         }
     }
 
@@ -71,7 +74,7 @@ class FailoverTest {
     void aPausedLeaderIsReplacedAndDoesNoHarmWhenItResumes() throws Exception {
         cluster.createTopic("paused", 1);
         int leader = cluster.partition("paused", 0).leader().id();
-        try (var load = new RecordedLoad(cluster.bootstrapServers(), "paused")) {
+        try (var load = startLoad(cluster.bootstrapServers(), "paused")) {
             cluster.run("pause", "broker-" + leader);
             // A request to the paused broker would block.
             await().atMost(Duration.ofSeconds(60))
@@ -80,9 +83,9 @@ class FailoverTest {
                         return now >= 0 && now != leader;
                     });
             cluster.run("resume", "broker-" + leader);
-            load.awaitAcknowledged(200);
+            awaitProgress(load);
             cluster.awaitInSync("paused");
-            System.out.println("leader paused: " + load.stopAndCheck());
+            System.out.println("leader paused: " + stopAndCheck(load));
         }
     }
 
@@ -90,11 +93,11 @@ class FailoverTest {
     void aLeaderThatStaysSuspendedIsTerminatedSoThatItsClientsContinue() throws Exception {
         cluster.createTopic("stopped", 1);
         String leader = "broker-" + cluster.partition("stopped", 0).leader().id();
-        try (var load = new RecordedLoad(cluster.bootstrapServers(), "stopped")) {
+        try (var load = startLoad(cluster.bootstrapServers(), "stopped")) {
             load.forgetGaps();
             long pid = cluster.pid(leader);
             Program.shell("kill -STOP " + pid);
-            load.awaitAcknowledged(200);
+            awaitProgress(load);
             await().atMost(Duration.ofSeconds(10))
                     .until(() -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty());
             assertThat(load.longestGapMs())
@@ -102,7 +105,7 @@ class FailoverTest {
                     .isLessThan(20_000);
             cluster.run("start", leader);
             cluster.awaitInSync("stopped");
-            System.out.println("leader stopped for good: " + load.stopAndCheck());
+            System.out.println("leader stopped for good: " + stopAndCheck(load));
         }
     }
 
@@ -110,31 +113,31 @@ class FailoverTest {
     void aLeaderWithAFullHeapExitsAndTheOthersContinue() throws Exception {
         cluster.createTopic("full", 1);
         String leader = "broker-" + cluster.partition("full", 0).leader().id();
-        try (var load = new RecordedLoad(cluster.bootstrapServers(), "full")) {
+        try (var load = startLoad(cluster.bootstrapServers(), "full")) {
             load.forgetGaps();
             long pid = cluster.pid(leader);
             FullMemory.ofHeap(pid, directory);
             await().atMost(Duration.ofSeconds(10))
                     .until(() -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty());
-            load.awaitAcknowledged(200);
+            awaitProgress(load);
             assertThat(cluster.log(leader))
                     .contains(
                             "its heap of 256m is full: increase it, for example with TAFFRAIL_HEAP");
             cluster.run("start", leader);
             cluster.awaitInSync("full");
-            System.out.println("leader with a full heap: " + load.stopAndCheck());
+            System.out.println("leader with a full heap: " + stopAndCheck(load));
         }
     }
 
     @Test
     void acknowledgedRecordsSurviveTheLossOfAllBrokersAtOnce() throws Exception {
         cluster.createTopic("all", 1);
-        try (var load = new RecordedLoad(cluster.bootstrapServers(), "all")) {
+        try (var load = startLoad(cluster.bootstrapServers(), "all")) {
             cluster.run("kill", "broker-1", "broker-2", "broker-3");
             cluster.run("start", "broker-1", "broker-2", "broker-3");
-            load.awaitAcknowledged(200);
+            awaitProgress(load);
             cluster.awaitInSync("all");
-            System.out.println("all brokers killed: " + load.stopAndCheck());
+            System.out.println("all brokers killed: " + stopAndCheck(load));
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.taffrail.standalone.cluster;
 
+import static io.taffrail.standalone.cluster.SteadyLoads.awaitProgress;
+import static io.taffrail.standalone.cluster.SteadyLoads.startLoad;
+import static io.taffrail.standalone.cluster.SteadyLoads.stopAndCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -95,7 +98,7 @@ class OverloadTest {
         String wide = wideTopic("wide" + seed, broker);
         double shrinks = sum("kafka_server_replicamanager_isrshrinks_total.*");
         long endNs = System.nanoTime() + length.toNanos();
-        try (var load = new RecordedLoad(cluster.bootstrapServers(), steady);
+        try (var load = startLoad(cluster.bootstrapServers(), steady);
                 var consumer =
                         new KafkaConsumer<>(
                                 clientSettings(),
@@ -111,7 +114,7 @@ class OverloadTest {
                     crowds.add(producers(random, heavy, broker, pick(random, Manner.values())));
                     crowds.add(consumers(random, wide, broker));
                     for (int step = 0; step < 5; step++) {
-                        load.awaitAcknowledged(200);
+                        awaitProgress(load);
                         await().pollInSameThread()
                                 .atMost(Duration.ofSeconds(30))
                                 .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
@@ -132,7 +135,7 @@ class OverloadTest {
                         .isEqualTo(shrinks);
                 cluster.admin().deleteTopics(List.of(heavy)).all().get();
             }
-            System.out.println("overload: " + load.stopAndCheck());
+            System.out.println("overload: " + stopAndCheck(load));
         } finally {
             cluster.admin().deleteTopics(List.of(wide)).all().get();
         }

@@ -65,7 +65,7 @@ final class KafkaTables {
         }
         return table(
                 BrokerConfigs.all().keys().stream()
-                        .filter(key -> key.use().hasEffect() && key.use() != ConfigUse.TOLD)
+                        .filter(key -> key.use().hasEffect() && key.use() != ConfigUse.REPORTED)
                         .filter(key -> !elsewhere.contains(key.name()))
                         .toList());
     }

@@ -2,13 +2,14 @@ package io.taffrail.bench.subscribers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.bench.FrameParser;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class FrameAssemblerTest {
+class ReceivedFramesTest {
 
     private static final String RECORDS =
             "{\"type\":\"records\",\"records\":[{\"topic\":\"t\",\"partition\":3,\"offset\":41,"
@@ -16,7 +17,7 @@ class FrameAssemblerTest {
                     + "{\"topic\":\"t\",\"partition\":3,\"offset\":42,\"timestamp\":\"x\","
                     + "\"key\":null,\"value\":\"id-9-xx\",\"headers\":{}}],\"resume\":\"t:3=43\"}";
 
-    private final FrameAssembler assembler = new FrameAssembler();
+    private final FrameParser parser = new FrameParser(FrameParser.joining(this::note));
     private final List<String> frames = new ArrayList<>();
 
     @Test
@@ -29,9 +30,7 @@ class FrameAssemblerTest {
         for (int cut : List.of(1, 3, 500, 79_000)) {
             frames.clear();
             for (int at = 0; at < all.limit(); at += cut) {
-                assembler.read(
-                        all.duplicate().position(at).limit(Math.min(all.limit(), at + cut)),
-                        this::note);
+                parser.read(all.duplicate().position(at).limit(Math.min(all.limit(), at + cut)));
             }
             assertThat(frames).containsExactly("s", middle, "", large);
         }
@@ -50,9 +49,9 @@ class FrameAssemblerTest {
         assertThat(text.resume()).isEqualTo("t:3=43");
     }
 
-    private void note(int opcode, byte[] bytes, int from, int to) {
-        assertThat(opcode).isEqualTo(FrameAssembler.TEXT);
-        frames.add(new String(bytes, from, to - from, StandardCharsets.UTF_8));
+    private void note(byte[] bytes, int opcode) {
+        assertThat(opcode).isEqualTo(FrameParser.TEXT);
+        frames.add(new String(bytes, StandardCharsets.UTF_8));
     }
 
     private static void put(ByteBuffer all, String text) {
