@@ -61,8 +61,7 @@ public final class ClusterChecker {
      */
     void onExit(int broker) {
         for (SeenReplica each : replicas[broker]) {
-            each.partition = null;
-            each.seen = null;
+            each.onExit();
         }
     }
 
@@ -74,9 +73,7 @@ public final class ClusterChecker {
         wiped.put(broker, epochOf(image, broker));
         wasAnyWiped = true;
         for (SeenReplica each : replicas[broker]) {
-            each.durableEnd = 0;
-            each.comparedUpTo = 0;
-            each.previousEnd = 0;
+            each.onWipe();
         }
     }
 
@@ -84,8 +81,7 @@ public final class ClusterChecker {
     void onCorruption(int broker) {
         mark(CoveredPath.ROTTED);
         for (int p = 0; p < committed.length; p++) {
-            replicas[broker][p].comparedUpTo = 0;
-            replicas[broker][p].corruptBefore = committed[p].size();
+            replicas[broker][p].onCorrupted(committed[p].size());
         }
     }
 
@@ -94,7 +90,7 @@ public final class ClusterChecker {
         for (int id = 1; id < replicas.length; id++) {
             for (int p = 0; p < committed.length; p++) {
                 SeenReplica replica = replicas[id][p];
-                PartitionView view = replica.seen;
+                PartitionView view = replica.seen();
                 if (replica.hasCorruption() && view != null && view.leaderEpoch() >= 0) {
                     compare(
                             id,
@@ -173,8 +169,8 @@ public final class ClusterChecker {
     void check(List<SimBroker> brokers) {
         boolean hasChanged = false;
         for (SimBroker broker : brokers) {
-            SimBrokerIncarnation life = broker.incarnation();
-            Partitions here = life == null ? null : life.partitions();
+            SimBrokerIncarnation incarnation = broker.incarnation();
+            Partitions here = incarnation == null ? null : incarnation.partitions();
             if (here == null) {
                 continue;
             }
@@ -189,23 +185,13 @@ public final class ClusterChecker {
 
     private boolean check(SimBroker broker, Partitions here, int p) {
         SeenReplica replica = replicas[broker.id()][p];
-        if (replica.incarnation != broker.incarnationCount()) {
-            replica.incarnation = broker.incarnationCount();
-            replica.partition = null;
-            replica.seen = null;
-        }
-        if (replica.partition == null) {
-            replica.partition = here.find(TOPIC, p);
-        }
-        PartitionView view = replica.partition == null ? null : replica.partition.view();
-        if (view == null || view == replica.seen) {
+        PartitionView view =
+                replica.currentView(broker.incarnationCount(), () -> here.find(TOPIC, p));
+        if (view == null || view == replica.seen()) {
             return false;
         }
         markGrowth(replica, view);
-        replica.seen = view;
-        replica.durableEnd = view.log().syncedOffset();
-        replica.previousEnd = view.log().endOffset();
-        replica.comparedUpTo = Math.min(replica.comparedUpTo, view.log().endOffset());
+        replica.observe(view);
         if (view.leaderEpoch() >= 0) {
             checkVisible(broker.id(), p, replica, view);
         }
@@ -213,8 +199,8 @@ public final class ClusterChecker {
     }
 
     private void markGrowth(SeenReplica replica, PartitionView view) {
-        if (view.log().endOffset() < replica.previousEnd) {
-            mark(replica.seen == null ? CoveredPath.UNSYNCED_LOST : CoveredPath.TRUNCATED);
+        if (view.log().endOffset() < replica.previousEnd()) {
+            mark(replica.seen() == null ? CoveredPath.UNSYNCED_LOST : CoveredPath.TRUNCATED);
         }
     }
 
@@ -243,7 +229,7 @@ public final class ClusterChecker {
             LogReading.forEach(
                     view.log(), all.size(), upTo, (offset, value, epoch) -> all.add(value, epoch));
             if (!replica.hasCorruption()) {
-                replica.comparedUpTo = all.size();
+                replica.onCompared(all.size());
             }
             checkOnDisks(p, all.size());
         } catch (DamagedLogException e) {
@@ -252,15 +238,15 @@ public final class ClusterChecker {
     }
 
     private void compare(int broker, int p, SeenReplica replica, PartitionView view, long upTo) {
-        if (replica.comparedUpTo < upTo) {
+        if (replica.comparedUpTo() < upTo) {
             try {
                 LogReading.forEach(
                         view.log(),
-                        replica.comparedUpTo,
+                        replica.comparedUpTo(),
                         upTo,
                         (offset, value, epoch) ->
                                 committed[p].compare(broker, offset, value, epoch));
-                replica.comparedUpTo = upTo;
+                replica.onCompared(upTo);
             } catch (DamagedLogException e) {
                 onCorruptionFound(replica, e);
             }
@@ -273,7 +259,7 @@ public final class ClusterChecker {
             throw new Violation("an undamaged record cannot be read: %s", e);
         }
         mark(CoveredPath.ROT_FOUND);
-        Partition partition = replica.partition;
+        Partition partition = replica.partition();
         if (partition != null) {
             partition.onUnreadable(e);
         }
@@ -282,7 +268,7 @@ public final class ClusterChecker {
     private void checkOnDisks(int p, long end) {
         int copies = 0;
         for (int id = 1; id < replicas.length; id++) {
-            copies += replicas[id][p].durableEnd >= end ? 1 : 0;
+            copies += replicas[id][p].durableEnd() >= end ? 1 : 0;
         }
         // A copy may be lost immediately after it was counted.
         if (copies < minInSync - (wasAnyWiped ? 1 : 0)) {
@@ -314,7 +300,7 @@ public final class ClusterChecker {
     private void checkHasAll(int id, int p, PartitionImage agreed) {
         SeenReplica replica = replicas[id][p];
         int visibleEnd = committed[p].size();
-        if (replica.durableEnd < visibleEnd) {
+        if (replica.durableEnd() < visibleEnd) {
             throw new Violation(
                     "broker %d may lead partition %d (ISR %s, ELR %s, epoch %d), has %d records on its disk, and %d were shown",
                     id,
@@ -322,12 +308,12 @@ public final class ClusterChecker {
                     agreed.isr(),
                     agreed.elr(),
                     agreed.leaderEpoch(),
-                    replica.durableEnd,
+                    replica.durableEnd(),
                     visibleEnd);
         }
-        PartitionView seen = replica.seen;
+        PartitionView seen = replica.seen();
         boolean isReadable = seen != null && seen.leaderEpoch() >= 0;
-        if (seen != null && isReadable && replica.comparedUpTo < visibleEnd) {
+        if (seen != null && isReadable && replica.comparedUpTo() < visibleEnd) {
             compare(id, p, replica, seen, visibleEnd);
         }
     }
@@ -356,7 +342,7 @@ public final class ClusterChecker {
     /** Whether every replica has exactly the visible records. */
     boolean isFullyReplicated(int p) {
         for (int id = 1; id < replicas.length; id++) {
-            PartitionView view = replicas[id][p].seen;
+            PartitionView view = replicas[id][p].seen();
             boolean hasAll =
                     view != null
                             && !replicas[id][p].hasCorruption()
@@ -373,7 +359,7 @@ public final class ClusterChecker {
     String describe(int p) {
         var description = new StringBuilder("shown " + committed[p].size());
         for (int id = 1; id < replicas.length; id++) {
-            PartitionView view = replicas[id][p].seen;
+            PartitionView view = replicas[id][p].seen();
             description.append(", broker ").append(id).append(": ");
             description.append(
                     view == null

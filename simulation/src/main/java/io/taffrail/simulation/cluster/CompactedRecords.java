@@ -20,8 +20,8 @@ final class CompactedRecords {
     /** Checks the logs of all brokers, which must have converged. */
     static void check(SimWorld world, int partition) {
         for (SimBroker broker : world.brokers()) {
-            SimBrokerIncarnation life = broker.incarnation();
-            Partitions here = life == null ? null : life.partitions();
+            SimBrokerIncarnation incarnation = broker.incarnation();
+            Partitions here = incarnation == null ? null : incarnation.partitions();
             Partition found = here == null ? null : here.find(ClusterChecker.TOPIC, partition);
             PartitionView view = found == null ? null : found.view();
             if (view == null) {

@@ -174,9 +174,13 @@ public final class QueueSimulation {
                 () ->
                         world.brokers().stream()
                                 .map(SimBroker::incarnation)
-                                .allMatch(life ->
-                                        life != null
-                                                && !life.link().image().configs(group).isEmpty()));
+                                .allMatch(incarnation ->
+                                        incarnation != null
+                                                && !incarnation
+                                                        .link()
+                                                        .image()
+                                                        .configs(group)
+                                                        .isEmpty()));
         var queues =
                 new SimQueues(
                         world,

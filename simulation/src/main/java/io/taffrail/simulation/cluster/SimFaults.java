@@ -243,9 +243,9 @@ public final class SimFaults {
             broker.clock().skew(0);
             broker.disk().shortagePercent(0);
             broker.slowDisk(3 * MS);
-            SimBrokerIncarnation life = broker.incarnation();
-            if (life != null) {
-                life.limitSyncDuration(3 * MS);
+            SimBrokerIncarnation incarnation = broker.incarnation();
+            if (incarnation != null) {
+                incarnation.limitSyncDuration(3 * MS);
             }
             broker.resume();
             broker.start();

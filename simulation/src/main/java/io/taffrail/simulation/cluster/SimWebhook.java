@@ -164,9 +164,9 @@ final class SimWebhook implements QueueSimulation.Worker {
                             process,
                             leader(),
                             List.<QueueFetch.Result>of(),
-                            (life, there) -> {
+                            (incarnation, there) -> {
                                 var fetch = new QueueFetch(there, demand, true);
-                                life.process().after(200 * MS, fetch::expire);
+                                incarnation.process().after(200 * MS, fetch::expire);
                                 return fetch.begin(List.of(key));
                             });
             var _ =

@@ -76,9 +76,9 @@ final class SimWorker implements QueueSimulation.Worker {
                                 process,
                                 from,
                                 timeout,
-                                (life, there) -> {
+                                (incarnation, there) -> {
                                     var fetch = new QueueFetch(there, demand, true);
-                                    life.process().after(100 * MS, fetch::expire);
+                                    incarnation.process().after(100 * MS, fetch::expire);
                                     return fetch.begin(List.of(key));
                                 })
                         .thenAccept(results ->

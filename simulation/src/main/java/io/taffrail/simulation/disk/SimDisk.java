@@ -174,7 +174,7 @@ public class SimDisk implements Disk {
                 throw new DiskFullException("no space left to create " + file);
             }
             inode = new SimInode();
-            inode.lastModifiedMs = nowMs();
+            inode.touch(nowMs());
             directory.put(nameOf(file), inode);
         }
         return new SimFile(this, file, inode);
@@ -194,7 +194,7 @@ public class SimDisk implements Disk {
 
     @Override
     public long lastModifiedMs(Path file) throws IOException {
-        return inodeOf(file).lastModifiedMs;
+        return inodeOf(file).lastModifiedMs();
     }
 
     @Override

@@ -51,7 +51,7 @@ final class SimFile implements AppendFile {
             at += length;
         }
         inode.write(bytes, fitting);
-        inode.lastModifiedMs = disk.nowMs();
+        inode.touch(disk.nowMs());
         if (fitting < total) {
             throw new DiskFullException("no space left to write " + path);
         }

@@ -16,7 +16,7 @@ final class SimInode {
     byte[] content = new byte[256];
     int size;
 
-    long lastModifiedMs;
+    private long lastModifiedMs;
 
     private byte[] durable = new byte[0];
     private final List<Change> unsynced = new ArrayList<>();
@@ -46,6 +46,14 @@ final class SimInode {
             size = newSize;
             unsynced.add(new Change(newSize, new byte[0], true));
         }
+    }
+
+    void touch(long nowMs) {
+        lastModifiedMs = nowMs;
+    }
+
+    long lastModifiedMs() {
+        return lastModifiedMs;
     }
 
     SimInode copy() {

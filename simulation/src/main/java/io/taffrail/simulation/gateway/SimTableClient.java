@@ -91,15 +91,14 @@ final class SimTableClient {
                 random.nextInt(4) == 0
                         ? "k" + random.nextInt(OTHER_KEYS)
                         : CONTENDED.get(random.nextInt(CONTENDED.size()));
-        Operation operation = history.begin(key, scheduler.nowNs());
-        operation.isDelete = random.nextInt(6) == 0;
+        Operation operation = history.begin(key, scheduler.nowNs(), random.nextInt(6) == 0);
         switch (random.nextInt(5)) {
             case 0, 1 ->
                     request(gateway -> find(gateway, key), found -> saw(operation, found.latest()));
             case 2 ->
                     request(gateway -> write(gateway, operation), place -> wrote(operation, place));
             default -> {
-                operation.expected = lastSeen.getOrDefault(key, ABSENT);
+                operation.expect(lastSeen.getOrDefault(key, ABSENT));
                 request(
                         gateway -> writeIf(gateway, operation),
                         outcome -> onOutcome(operation, outcome));
@@ -127,7 +126,7 @@ final class SimTableClient {
                 new ConditionalWrite.Request() {
                     @Override
                     public boolean allows(@Nullable TableRecord latest) {
-                        return Long.valueOf(idOf(latest)).equals(operation.expected);
+                        return operation.expects(idOf(latest));
                     }
 
                     @Override
@@ -146,24 +145,25 @@ final class SimTableClient {
     }
 
     private void onOutcome(Operation operation, ConditionalWrite.Outcome outcome) {
-        operation.isNotWritten = !(outcome instanceof ConditionalWrite.Written);
+
         if (outcome instanceof ConditionalWrite.Written written) {
             wrote(operation, new Place(written.partition(), written.appended().offset()));
-        } else if (outcome instanceof ConditionalWrite.NotAllowed failed) {
+            return;
+        }
+        operation.onNotWritten();
+        if (outcome instanceof ConditionalWrite.NotAllowed failed) {
             saw(operation, failed.latest());
         }
     }
 
     private void saw(Operation operation, @Nullable TableRecord latest) {
-        operation.endNs = scheduler.nowNs();
-        operation.seen = idOf(latest);
+        operation.onRead(idOf(latest), scheduler.nowNs());
         lastSeen.put(operation.key, idOf(latest));
     }
 
     private void wrote(Operation operation, Place place) {
-        operation.endNs = scheduler.nowNs();
-        operation.acknowledged = place;
-        lastSeen.put(operation.key, operation.isDelete ? ABSENT : operation.id);
+        operation.onWritten(place, scheduler.nowNs());
+        lastSeen.put(operation.key, operation.isDelete() ? ABSENT : operation.id);
     }
 
     private static long idOf(@Nullable TableRecord record) {
@@ -178,7 +178,7 @@ final class SimTableClient {
         TableKey key = keyOf(operation.key);
         return new NewRecord(
                 key.bytesAfter(latest),
-                operation.isDelete ? null : new byte[1],
+                operation.isDelete() ? null : new byte[1],
                 List.of(),
                 key.partitionAfter(latest, partitions.size()),
                 operation.id);

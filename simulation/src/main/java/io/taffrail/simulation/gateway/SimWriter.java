@@ -19,7 +19,6 @@ import io.taffrail.simulation.gateway.WriteLedger.Write;
 import io.taffrail.simulation.transaction.SimCalls;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -118,11 +117,7 @@ final class SimWriter {
     }
 
     private void onStored(Write write, List<NewRecord> records, RecordPositions places) {
-        RecordPositions first = write.acknowledged;
-        if (first != null && !Arrays.equals(first.toBytes(), places.toBytes())) {
-            throw new Violation("the retry of %s got other offsets", write.values);
-        }
-        write.acknowledged = places;
+        write.onAcknowledged(places);
         readBack(write.values.getFirst(), places.partition(0), places.offset(0));
         if (kind == Kind.KEYED && !isStopped && random.nextInt(3) == 0) {
             send(write, records);

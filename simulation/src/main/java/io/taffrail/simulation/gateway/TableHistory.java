@@ -30,24 +30,51 @@ final class TableHistory {
         final int id;
         final String key;
         final long startNs;
-        long endNs = Long.MAX_VALUE;
-        boolean isDelete;
+        private long endNs = Long.MAX_VALUE;
+        private final boolean isDelete;
 
         /** The write that a conditional write may replace. */
-        @Nullable Long expected;
+        private @Nullable Long expected;
 
         /** The write that a read returned, or that made a conditional write fail. */
-        @Nullable Long seen;
+        private @Nullable Long seen;
 
         /** Whether the response says that nothing was written. */
-        boolean isNotWritten;
+        private boolean isNotWritten;
 
-        @Nullable Place acknowledged;
+        private @Nullable Place acknowledged;
 
-        private Operation(int id, String key, long startNs) {
+        private Operation(int id, String key, long startNs, boolean isDelete) {
             this.id = id;
             this.key = key;
             this.startNs = startNs;
+            this.isDelete = isDelete;
+        }
+
+        boolean isDelete() {
+            return isDelete;
+        }
+
+        void expect(long writeId) {
+            expected = writeId;
+        }
+
+        boolean expects(long writeId) {
+            return expected != null && expected == writeId;
+        }
+
+        void onNotWritten() {
+            isNotWritten = true;
+        }
+
+        void onRead(long writeId, long nowNs) {
+            seen = writeId;
+            endNs = nowNs;
+        }
+
+        void onWritten(Place place, long nowNs) {
+            acknowledged = place;
+            endNs = nowNs;
         }
 
         @Override
@@ -65,8 +92,8 @@ final class TableHistory {
         }
     }
 
-    Operation begin(String key, long nowNs) {
-        var operation = new Operation(operations.size(), key, nowNs);
+    Operation begin(String key, long nowNs, boolean isDelete) {
+        var operation = new Operation(operations.size(), key, nowNs, isDelete);
         operations.add(operation);
         return operation;
     }

@@ -3,6 +3,7 @@ package io.taffrail.simulation.gateway;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.simulation.cluster.Violation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +30,19 @@ final class WriteLedger {
     static final class Write {
         final Kind kind;
         final List<Long> values;
-        @Nullable RecordPositions acknowledged;
+        private @Nullable RecordPositions acknowledged;
 
         Write(Kind kind, List<Long> values) {
             this.kind = kind;
             this.values = values;
+        }
+
+        void onAcknowledged(RecordPositions positions) {
+            if (acknowledged != null
+                    && !Arrays.equals(acknowledged.toBytes(), positions.toBytes())) {
+                throw new Violation("the retry of %s got other offsets", values);
+            }
+            acknowledged = positions;
         }
     }
 

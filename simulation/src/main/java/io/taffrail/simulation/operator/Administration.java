@@ -79,7 +79,7 @@ final class Administration {
     }
 
     void deleteIfAbandoned(PartitionModel partition) {
-        if (partition.isAbandoned) {
+        if (partition.isAbandoned()) {
             world.controllers().propose(new DeleteTopic(partition.topicId), _ -> {});
         }
     }
@@ -209,7 +209,7 @@ final class Administration {
     }
 
     void moveOffStoppedBroker(PartitionModel partition) {
-        List<Integer> replicas = partition.image.targetReplicas();
+        List<Integer> replicas = partition.image().targetReplicas();
         SimBroker broker = world.broker(agenda.anyOf(replicas));
         List<Integer> others = replicas.stream().filter(id -> id != broker.id()).toList();
         Runnable back = () -> reassign(Action.MOVE_OFF_STOPPED_BROKER, partition, replicas);
@@ -255,9 +255,9 @@ final class Administration {
                         .filter(each -> isOfServingProcess(image, each))
                         .map(ReplicaReported::log)
                         .toList();
-        if (partition.image.isr().isEmpty()
-                && partition.image.elr().isEmpty()
-                && reports.size() == partition.image.replicas().size()
+        if (partition.image().isr().isEmpty()
+                && partition.image().elr().isEmpty()
+                && reports.size() == partition.image().replicas().size()
                 && reports.stream().anyMatch(log -> log.committedEnd() == LogReport.UNKNOWN_END)) {
             var name = new PartitionName(partition.topic, partition.partition);
             world.controllers().propose(new ElectLeaders(true, List.of(name)), _ -> {});

@@ -30,7 +30,7 @@ final class BrokerChecker {
     private long knownSinceNs;
 
     /** Whether the broker's logs may be incomplete or damaged. */
-    boolean isDamaged;
+    private boolean isDamaged;
 
     BrokerChecker(SimWorld world, SimBroker broker, ClusterModel model) {
         this.world = world;
@@ -38,11 +38,19 @@ final class BrokerChecker {
         this.model = model;
     }
 
+    void onDamaged() {
+        isDamaged = true;
+    }
+
+    void onRecovered() {
+        isDamaged = false;
+    }
+
     /** Checks the replicas that have changed. Called after each event. */
     void check() {
-        SimBrokerIncarnation life = broker.incarnation();
-        Partitions here = life == null ? null : life.partitions();
-        if (life == null || here == null) {
+        SimBrokerIncarnation incarnation = broker.incarnation();
+        Partitions here = incarnation == null ? null : incarnation.partitions();
+        if (incarnation == null || here == null) {
             return;
         }
         long nowNs = world.scheduler().nowNs();
@@ -50,7 +58,7 @@ final class BrokerChecker {
             knownBefore = known;
             knownSinceNs = nowNs;
         }
-        known = life.link().image();
+        known = incarnation.link().image();
         for (Partition replica : here.all()) {
             ReplicaChecker check = checkOf(replica);
             if (check.hasChanged()) {
@@ -93,8 +101,8 @@ final class BrokerChecker {
         check.forget();
         return run(check)
                 && view != null
-                && partition.image.isr().contains(broker.id())
-                && view.leaderEpoch() == partition.image.leaderEpoch()
+                && partition.image().isr().contains(broker.id())
+                && view.leaderEpoch() == partition.image().leaderEpoch()
                 && view.highWatermark() >= endOffset
                 && view.log().logStartOffset() >= partition.deletedBefore();
     }

@@ -76,7 +76,7 @@ final class Cloning {
     }
 
     private static boolean isRegistered(SimBroker clone) {
-        SimBrokerIncarnation life = clone.incarnation();
-        return life != null && life.link().nodeEpoch() >= 0;
+        SimBrokerIncarnation incarnation = clone.incarnation();
+        return incarnation != null && incarnation.link().nodeEpoch() >= 0;
     }
 }

@@ -34,7 +34,7 @@ final class ClusterModel {
             return;
         }
         image = world.controllers().image();
-        existing.forEach(each -> each.isDeleted = image.topic(each.topicId) == null);
+
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {
                 int writerId = models.size() + 1;
@@ -45,10 +45,10 @@ final class ClusterModel {
                                         new PartitionModel(
                                                 topic.id(), topic.name(), partition, writerId));
                 model.follow(partition, this::isActive);
-                model.wasCompactable |= isCompacted(image, topic.id());
             }
         }
-        existing = models.values().stream().filter(each -> !each.isDeleted).toList();
+        models.values().forEach(each -> each.followTopic(image));
+        existing = models.values().stream().filter(each -> !each.isDeleted()).toList();
     }
 
     private boolean isActive(int brokerId) {
@@ -70,7 +70,7 @@ final class ClusterModel {
     }
 
     List<PartitionModel> assignedTo(int brokerId) {
-        return existing.stream().filter(each -> each.image.hasReplica(brokerId)).toList();
+        return existing.stream().filter(each -> each.image().hasReplica(brokerId)).toList();
     }
 
     /** All partitions, including those of deleted topics. */
@@ -84,8 +84,8 @@ final class ClusterModel {
 
     /** The replica in the broker's running process, or null. */
     @Nullable Partition replica(int brokerId, PartitionModel model) {
-        var life = world.broker(brokerId).incarnation();
-        var partitions = life == null ? null : life.partitions();
+        var incarnation = world.broker(brokerId).incarnation();
+        var partitions = incarnation == null ? null : incarnation.partitions();
         return partitions == null ? null : partitions.find(model.topicId, model.partition);
     }
 }

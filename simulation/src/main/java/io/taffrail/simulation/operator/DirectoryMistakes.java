@@ -52,7 +52,7 @@ final class DirectoryMistakes {
         List<SimBroker> down =
                 random.nextBoolean()
                         ? world.brokers()
-                        : List.of(world.broker(agenda.anyOf(partition.image.replicas())));
+                        : List.of(world.broker(agenda.anyOf(partition.image().replicas())));
         boolean isClean = needsCleanStop(mistake) || random.nextBoolean();
         down.forEach(each -> agenda.within(100, isClean ? each::stop : each::kill));
         agenda.when(
@@ -79,7 +79,7 @@ final class DirectoryMistakes {
     /** Usually picks the broker that stopped last, which the controllers wait for. */
     private SimBroker victim(List<SimBroker> down, PartitionModel partition) {
         List<SimBroker> inSync =
-                down.stream().filter(each -> partition.image.isr().contains(each.id())).toList();
+                down.stream().filter(each -> partition.image().isr().contains(each.id())).toList();
         return agenda.anyOf(inSync.isEmpty() || random.nextInt(3) == 0 ? down : inSync);
     }
 

@@ -74,7 +74,7 @@ record Joins(
                 "the moves",
                 () ->
                         model.existing().stream()
-                                .allMatch(each -> each.image.replicas().equals(target)));
+                                .allMatch(each -> each.image().replicas().equals(target)));
         // Retention runs every two seconds.
         pass(3 * SECOND_NS);
     }

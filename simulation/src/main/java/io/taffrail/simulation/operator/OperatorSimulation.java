@@ -232,7 +232,8 @@ public final class OperatorSimulation {
                 && !client.hasOpenTransactions()
                 && !redundancy.isAnyDamaged()
                 && model.existing().stream()
-                        .allMatch(each -> each.image.hasLeader() && !each.image.isReassigning());
+                        .allMatch(
+                                each -> each.image().hasLeader() && !each.image().isReassigning());
     }
 
     private boolean hasNoOtherLogs() {
@@ -278,10 +279,10 @@ public final class OperatorSimulation {
                                         partition,
                                         partition.deletedBefore(),
                                         partition.endOffset(),
-                                        partition.image.leader(),
-                                        partition.image.isr(),
-                                        partition.image.elr()));
-        for (int id : partition.image.replicas()) {
+                                        partition.image().leader(),
+                                        partition.image().isr(),
+                                        partition.image().elr()));
+        for (int id : partition.image().replicas()) {
             Partition replica = model.replica(id, partition);
             PartitionView view = replica == null ? null : replica.view();
             text.append(

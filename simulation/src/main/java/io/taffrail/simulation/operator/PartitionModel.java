@@ -1,5 +1,6 @@
 package io.taffrail.simulation.operator;
 
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.simulation.cluster.Values;
 import io.taffrail.simulation.cluster.Violation;
@@ -25,28 +26,28 @@ final class PartitionModel {
     final int writerId;
 
     /** The latest committed metadata of the partition. */
-    PartitionImage image;
+    private PartitionImage image;
 
-    boolean isDeleted;
+    private boolean isDeleted;
 
     /** The broker that has lost power with unsynced records and not recovered yet, or -1. */
-    int unsyncedBroker = -1;
+    private int unsyncedBroker = -1;
 
     /**
      * Known limit: that broker, or a replica with a longer log, was elected while every complete
      * replica was down and ineligible. The partition is no longer checked, and the operator deletes
      * the topic.
      */
-    boolean isAbandoned;
+    private boolean isAbandoned;
 
     /** Whether the policy of the topic has ever included {@code compact}. */
-    boolean wasCompactable;
+    private boolean wasCompactable;
 
     /** The highest epoch in which a leader was seen. */
-    int leaderEpoch;
+    private int leaderEpoch;
 
     /** The highest offset in a DeleteRecords request. */
-    long deletableBefore;
+    private long deletableBefore;
 
     private long deletedBefore;
     private final List<LogEntry> committed = new ArrayList<>();
@@ -61,6 +62,59 @@ final class PartitionModel {
         this.partition = image.partition();
         this.image = image;
         this.writerId = writerId;
+    }
+
+    PartitionImage image() {
+        return image;
+    }
+
+    boolean isDeleted() {
+        return isDeleted;
+    }
+
+    boolean isAbandoned() {
+        return isAbandoned;
+    }
+
+    boolean wasCompactable() {
+        return wasCompactable;
+    }
+
+    long deletableBefore() {
+        return deletableBefore;
+    }
+
+    /** Applies the state of the topic in the committed metadata. */
+    void followTopic(MetadataImage cluster) {
+        isDeleted = cluster.topic(topicId) == null;
+        wasCompactable |= ClusterModel.isCompacted(cluster, topicId);
+    }
+
+    /** Records that a replica leads in that epoch. Returns false if it has been deposed. */
+    boolean onLeaderSeen(int epoch) {
+        leaderEpoch = Math.max(leaderEpoch, epoch);
+        return epoch == leaderEpoch;
+    }
+
+    void onDeletionRequested(long beforeOffset) {
+        deletableBefore = Math.max(deletableBefore, beforeOffset);
+    }
+
+    void onUnsyncedRecordsLost(int brokerId) {
+        unsyncedBroker = brokerId;
+    }
+
+    void onBrokerRecovered() {
+        unsyncedBroker = -1;
+    }
+
+    /** Stops checking the partition, because its leader may be outdated. */
+    void abandon() {
+        isAbandoned = true;
+    }
+
+    void resumeChecks() {
+        isAbandoned = false;
     }
 
     boolean isChecked() {

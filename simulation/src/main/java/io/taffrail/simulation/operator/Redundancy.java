@@ -62,7 +62,7 @@ final class Redundancy {
         }
         assigned.forEach(each -> endOffsetsAtDamage.put(each, each.endOffset()));
         damaged = checks.get(broker.id() - 1);
-        damaged.isDamaged = true;
+        damaged.onDamaged();
         awaitRecovery(damaged);
         return true;
     }
@@ -73,9 +73,9 @@ final class Redundancy {
                         CHECK_NS,
                         () -> {
                             if (check.isInSync(each -> endOffsetsAtDamage.getOrDefault(each, 0L))) {
-                                check.isDamaged = false;
+                                check.onRecovered();
                                 damaged = null;
-                                model.existing().forEach(each -> each.unsyncedBroker = -1);
+                                model.existing().forEach(PartitionModel::onBrokerRecovered);
                             } else {
                                 awaitRecovery(check);
                             }
@@ -100,7 +100,7 @@ final class Redundancy {
         if (!mayBeUnsynced) {
             broker.crash();
         } else if (tryDamage(broker)) {
-            model.assignedTo(broker.id()).forEach(each -> each.unsyncedBroker = broker.id());
+            model.assignedTo(broker.id()).forEach(each -> each.onUnsyncedRecordsLost(broker.id()));
             broker.crash();
         } else {
             broker.kill();

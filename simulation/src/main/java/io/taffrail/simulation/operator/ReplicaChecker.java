@@ -82,10 +82,10 @@ final class ReplicaChecker {
 
     private void checkOffsets(PartitionView view) {
         long start = view.log().logStartOffset();
-        if (start > model.deletableBefore) {
+        if (start > model.deletableBefore()) {
             throw violation(
                     "starts at %d, and only records before %d were deleted",
-                    start, model.deletableBefore);
+                    start, model.deletableBefore());
         }
         if (!view.isLeader() && view.highWatermark() > model.endOffset()) {
             throw violation(
@@ -93,10 +93,10 @@ final class ReplicaChecker {
                     view.highWatermark(), model.endOffset());
         }
         // A deposed leader may be behind, like a follower.
-        if (!view.isLeader() || view.leaderEpoch() < model.leaderEpoch) {
+        if (!view.isLeader() || !model.onLeaderSeen(view.leaderEpoch())) {
             return;
         }
-        model.leaderEpoch = view.leaderEpoch();
+
         long end = view.isHighWatermarkCurrent() ? view.highWatermark() : view.log().endOffset();
         if (end < model.endOffset()) {
             throw violation("leads with %d of %d committed records", end, model.endOffset());
@@ -135,7 +135,7 @@ final class ReplicaChecker {
     private void checkCompacted(LogEntry missing) {
         boolean isLatest =
                 missing.kind() == Kind.RECORD && model.withKeyOf(missing).getLast().equals(missing);
-        if (!model.wasCompactable || isLatest && !missing.isTombstone()) {
+        if (!model.wasCompactable() || isLatest && !missing.isTombstone()) {
             throw violation("has lost %s", missing);
         }
         for (LogEntry older : isLatest ? model.withKeyOf(missing) : List.<LogEntry>of()) {

@@ -85,7 +85,7 @@ final class SimClient {
                 .after(
                         1 + random.nextLong(400 * MS),
                         () -> {
-                            if (ended.isDone() || in.isDeleted) {
+                            if (ended.isDone() || in.isDeleted()) {
                                 openTransactions--;
                                 return;
                             }
@@ -119,7 +119,7 @@ final class SimClient {
     }
 
     void deleteRecords(PartitionModel in, long beforeOffset, Runnable onAck) {
-        in.deletableBefore = Math.max(in.deletableBefore, beforeOffset);
+        in.onDeletionRequested(beforeOffset);
         toLeader(
                 in,
                 leader -> {

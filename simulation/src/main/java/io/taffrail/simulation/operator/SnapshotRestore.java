@@ -46,7 +46,7 @@ record SnapshotRestore(
         victim.kill();
         victim.mount(snapshot);
 
-        affected.forEach(each -> each.isAbandoned = true);
+        affected.forEach(PartitionModel::abandon);
         victim.start();
         await.accept("the restored broker", victim::isServing);
         List<PartitionModel> written = affected.stream().filter(_ -> random.nextBoolean()).toList();
@@ -56,15 +56,17 @@ record SnapshotRestore(
         pass(3 * SECOND_NS);
 
         for (PartitionModel each : affected) {
-            boolean hasDiverged = written.contains(each) && !each.image.hasLeader();
+            boolean hasDiverged = written.contains(each) && !each.image().hasLeader();
             if (hasDiverged) {
                 var name = new PartitionName(each.topic, each.partition);
                 world.controllers().propose(new ElectLeaders(true, List.of(name)), _ -> {});
             }
             await.accept(
                     "the replicas of " + each,
-                    () -> each.image.isr().containsAll(each.image.replicas()));
-            each.isAbandoned = hasDiverged;
+                    () -> each.image().isr().containsAll(each.image().replicas()));
+            if (!hasDiverged) {
+                each.resumeChecks();
+            }
         }
         settle.run();
     }

@@ -85,8 +85,8 @@ final class CommittedReader {
     private @Nullable PartitionView leader(List<SimBroker> brokers) {
         PartitionView newest = null;
         for (SimBroker broker : brokers) {
-            SimBrokerIncarnation life = broker.incarnation();
-            Partitions here = life == null ? null : life.partitions();
+            SimBrokerIncarnation incarnation = broker.incarnation();
+            Partitions here = incarnation == null ? null : incarnation.partitions();
             Partition found = here == null ? null : here.find(topic, partition);
             PartitionView view = found == null ? null : found.view();
             if (view != null && isServing(view)) {

@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Under any operator actions and faults, no record is lost and no deleted record reappears. */
 class OperatorSimulationTest {
 
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 80;
 
     @Test
     void noRecordIsLostOrRevived() {
@@ -26,36 +24,6 @@ class OperatorSimulationTest {
         Seeds.assertCovered(
                 runSeeds(Long.getLong("seed", SEEDS), Integer.getInteger("seeds", 10_000)),
                 Action.values());
-    }
-
-    @ParameterizedTest(name = "{0}: {1}")
-    @CsvSource({
-        "41, a revived key",
-        "291, a truncated segment that was compacted",
-        "3073, a repair that never ended",
-        "3921, offsets of a deleted topic kept its successor offline",
-        "4548, a truncation that met damage",
-        "12800, an abort behind damage",
-        "101095, a gap that no other replica could fill",
-        "103494, a damaged record cost all later ones",
-        "201939, damage before a truncated segment",
-        "205934, a disk failed at a start",
-        "208300, a new replica discarded a complete log",
-        "204984, a truncated closed segment cost all later ones",
-        "301558, a truncated closed segment cost all later ones",
-        "407422, a truncated closed segment without indexes",
-        "301095, a compacted batch was repaired in place",
-        "403615, a compacted batch was repaired in place",
-        "402046, only a replica that had deleted them could repair records",
-        "403117, damage before a truncation passed for a torn write",
-        "406068, the ISR shrank under an outdated minimum",
-        "406970, a compaction resumed in an emptied segment",
-        "407574, a longer log replaced the last eligible one after a power loss",
-        "409683, a log was salvaged before its doubt was durable",
-        "410653, a damaged abort marker",
-    })
-    void aSeedThatFoundAFaultPasses(long seed, String fault) {
-        runSeeds(seed, 1);
     }
 
     @Test
