@@ -36,14 +36,14 @@ final class BrokerListeners implements AutoCloseable {
     }
 
     /**
-     * @param guests the handlers of other roles in this process, which take precedence over the
-     *     broker's own
+     * @param sharedHandlers the handlers of other roles in this process, which take precedence over
+     *     the broker's own
      * @param images this node's current metadata image
      * @param access the access rules in effect on this node
      */
     static BrokerListeners open(
             BrokerConfig config,
-            List<ApiHandler> guests,
+            List<ApiHandler> sharedHandlers,
             List<ApiHandler> handlers,
             Supplier<MetadataImage> images,
             Supplier<AccessRules> access,
@@ -57,7 +57,7 @@ final class BrokerListeners implements AutoCloseable {
                         new ApiVersionsHandler(
                                 router, () -> ApiVersionsHandler.Features.of(images.get()))));
         var quotas = new ClientQuotas(() -> images.get().access());
-        router.add(QuotaEnforcer.wrap(ApiAuthorizer.wrap(guests, images), quotas, clock));
+        router.add(QuotaEnforcer.wrap(ApiAuthorizer.wrap(sharedHandlers, images), quotas, clock));
         router.add(
                 LegacyVersions.wrap(
                         QuotaEnforcer.wrap(ApiAuthorizer.wrap(handlers, images), quotas, clock),

@@ -244,7 +244,7 @@ public final class BrokerNode implements AutoCloseable {
             listeners =
                     BrokerListeners.open(
                             config,
-                            AuditedHandler.around(listener.guests(), audits, clock),
+                            AuditedHandler.around(listener.handlers(), audits, clock),
                             AuditedHandler.around(handlers, audits, clock),
                             link::image,
                             access,

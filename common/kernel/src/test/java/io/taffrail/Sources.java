@@ -26,7 +26,7 @@ final class Sources {
     /**
      * @param folder {@code src/main/java} or {@code src/test/java}
      */
-    static List<Path> in(String folder) {
+    static List<Path> in(String directory) {
         List<Path> found = new ArrayList<>();
         try {
             Files.walkFileTree(
@@ -47,7 +47,7 @@ final class Sources {
                         public FileVisitResult visitFile(
                                 Path file, BasicFileAttributes attributes) {
                             String path = file.toString();
-                            if (path.endsWith(".java") && path.contains("/" + folder + "/")) {
+                            if (path.endsWith(".java") && path.contains("/" + directory + "/")) {
                                 found.add(file);
                             }
                             return FileVisitResult.CONTINUE;

@@ -1,6 +1,7 @@
 package io.taffrail.broker.schema;
 
 import io.taffrail.broker.storage.RecordCheck;
+import io.taffrail.broker.storage.RecordCheck.Verdict;
 import io.taffrail.protocol.records.BatchReader;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +16,12 @@ record SchemaCheck(@Nullable SchemaIdValidator keys, @Nullable SchemaIdValidator
 
     @Override
     public Verdict validate(BatchReader record) {
-        Verdict ofKey = keys == null ? Verdict.FITS : keys.validate(record);
+        Verdict ofKey = keys == null ? Verdict.VALID : keys.validate(record);
         if (values == null || ofKey == Verdict.VIOLATION) {
             return ofKey;
         }
         Verdict ofValue = values.validate(record);
-        return ofValue == Verdict.FITS ? ofKey : ofValue;
+        return ofValue == Verdict.VALID ? ofKey : ofValue;
     }
 
     @Override

@@ -47,19 +47,19 @@ final class SchemaIdValidator {
     /** A null key or value needs no schema. */
     Verdict validate(BatchReader record) {
         if ((rule.isKey() ? record.keyLength() : record.valueLength()) < 0) {
-            return Verdict.FITS;
+            return Verdict.VALID;
         }
         SchemaHeader header = header(record);
         UUID guid = header == null ? null : header.guid();
         if (guid != null) {
             Integer id = registry.get().idOf(Subject.DEFAULT_CONTEXT, guid);
-            return id != null && isAllowed(id) ? Verdict.FITS : Verdict.UNKNOWN;
+            return id != null && isAllowed(id) ? Verdict.VALID : Verdict.UNKNOWN;
         }
         int id = header == null ? prefixId(record) : header.id();
         if (id == SchemaIdPrefix.NONE) {
             return Verdict.VIOLATION;
         }
-        return isAllowed(id) ? Verdict.FITS : Verdict.UNKNOWN;
+        return isAllowed(id) ? Verdict.VALID : Verdict.UNKNOWN;
     }
 
     /** A header takes precedence over a prefix, as it does for deserializers. */
@@ -94,7 +94,7 @@ final class SchemaIdValidator {
         SchemaHeader header = header(record);
         String part = rule.isKey() ? "key" : "value";
         return switch (validate(record)) {
-            case FITS -> null;
+            case VALID -> null;
             case VIOLATION ->
                     ("has a %s that does not start with a zero magic byte and a schema id: use a Schema Registry"
                                     + " serializer, or set confluent.%s.schema.validation=false on the topic")

@@ -10,7 +10,7 @@ public interface RecordCheck {
 
     /** The result of validating a record. */
     enum Verdict {
-        FITS,
+        VALID,
         /** The record refers to something that is unknown on this broker but may exist. */
         UNKNOWN,
         VIOLATION

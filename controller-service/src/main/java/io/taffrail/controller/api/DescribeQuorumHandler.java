@@ -95,13 +95,13 @@ final class DescribeQuorumHandler implements ApiHandler {
 
     /** A voter that has all entries counts as caught up as of its last response. */
     private ReplicaState voter(QuorumStatus.Voter voter, QuorumStatus status) {
-        long heardMs = voter.silentMs() < 0 ? -1 : clock.nowMs() - voter.silentMs();
+        long lastFetchMs = voter.silentMs() < 0 ? -1 : clock.nowMs() - voter.silentMs();
         boolean isCaughtUp = voter.lastIndex() >= status.appliedIndex();
         return new ReplicaState()
                 .setReplicaId(voter.id())
                 .setLogEndOffset(voter.lastIndex())
-                .setLastFetchTimestamp(heardMs)
-                .setLastCaughtUpTimestamp(isCaughtUp ? heardMs : -1);
+                .setLastFetchTimestamp(lastFetchMs)
+                .setLastCaughtUpTimestamp(isCaughtUp ? lastFetchMs : -1);
     }
 
     private static NodeCollection nodes(QuorumStatus status) {

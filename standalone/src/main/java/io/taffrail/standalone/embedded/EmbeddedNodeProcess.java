@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EmbeddedNodeProcess {
 
-    private static final String MAIN = "io.taffrail.standalone.NodesOfTests";
+    private static final String MAIN = "io.taffrail.standalone.EmbeddedNodeServer";
 
     /**
      * Only essential environment variables are passed on. A node would read settings from variables

@@ -246,7 +246,7 @@ public final class BatchValidator {
 
     private void apply(RecordCheck check, int delta) {
         Verdict verdict = check.validate(reader);
-        if (verdict != Verdict.FITS) {
+        if (verdict != Verdict.VALID) {
             faults().addViolation(delta, check, verdict, reader);
         }
     }

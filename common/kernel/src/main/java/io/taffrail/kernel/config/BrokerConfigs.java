@@ -95,7 +95,7 @@ public final class BrokerConfigs {
         for (var setting : settings.entrySet()) {
             ConfigKey key = find(setting.getKey());
             Optional<Rejection> rejection =
-                    key == null || key.use() == ConfigUse.TOLD
+                    key == null || key.use() == ConfigUse.REPORTED
                             ? unknown(setting.getKey())
                             : key.rejection(setting.getValue());
             if (rejection.isPresent()) {
@@ -109,8 +109,8 @@ public final class BrokerConfigs {
     public static Optional<Rejection> dynamicChangeRejection(Map<String, String> settings) {
         for (String name : settings.keySet()) {
             ConfigKey key = find(name);
-            ConfigUse use = key == null ? ConfigUse.TOLD : key.use();
-            if (use != ConfigUse.TOLD && !use.isChangeable()) {
+            ConfigUse use = key == null ? ConfigUse.REPORTED : key.use();
+            if (use != ConfigUse.REPORTED && !use.isChangeable()) {
                 return rejected(
                         "%s cannot be changed dynamically: set it in the brokers' properties files and restart them",
                         name);
@@ -335,7 +335,7 @@ public final class BrokerConfigs {
         var known = new HashMap<String, String>();
         properties.forEach((name, value) -> {
             ConfigKey key = find(name);
-            if (key != null && key.use() != ConfigUse.TOLD) {
+            if (key != null && key.use() != ConfigUse.REPORTED) {
                 known.put(name, key.canonical(value));
             }
         });

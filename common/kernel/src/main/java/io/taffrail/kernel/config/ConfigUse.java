@@ -7,7 +7,7 @@ public enum ConfigUse {
     /** It has an effect, and is read from the properties file at startup. */
     AT_START,
     /** Read-only: the node reports it, and it is configured under a Taffrail-specific name. */
-    TOLD,
+    REPORTED,
     /** It is accepted without effect, and can be changed dynamically. */
     NONE_WHILE_RUNNING,
     /** It is accepted in the properties file without effect. */
@@ -18,6 +18,6 @@ public enum ConfigUse {
     }
 
     public boolean hasEffect() {
-        return this == WHILE_RUNNING || this == AT_START || this == TOLD;
+        return this == WHILE_RUNNING || this == AT_START || this == REPORTED;
     }
 }

@@ -53,7 +53,7 @@ public record NodeFacts(
                         ConfigConstraint.any(),
                         documentation,
                         List.of(),
-                        ConfigUse.TOLD));
+                        ConfigUse.REPORTED));
     }
 
     Map<String, String> byName() {

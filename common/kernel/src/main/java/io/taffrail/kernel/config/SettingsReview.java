@@ -33,7 +33,7 @@ public final class SettingsReview {
         var warnings = new ArrayList<String>();
         for (String name : new TreeMap<>(properties).keySet()) {
             ConfigKey key = BrokerConfigs.find(name);
-            if (key != null && key.use() != ConfigUse.TOLD) {
+            if (key != null && key.use() != ConfigUse.REPORTED) {
                 continue;
             }
             String remedy = remedy(name);

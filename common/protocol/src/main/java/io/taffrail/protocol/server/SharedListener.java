@@ -7,13 +7,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The Kafka listener of a process with several roles. One role opens it; the others, its guests,
- * register their handlers before it opens and receive its addresses afterwards. This decouples
- * services that do not import each other. Thread-safe.
+ * The Kafka listener of a process with several roles. One role opens it; the others, its
+ * registered, register their handlers before it opens and receive its addresses afterwards. This
+ * decouples services that do not import each other. Thread-safe.
  */
 public final class SharedListener {
 
-    private final List<ApiHandler> guests = new CopyOnWriteArrayList<>();
+    private final List<ApiHandler> registered = new CopyOnWriteArrayList<>();
     private final CompletableFuture<List<Endpoint>> opened = new CompletableFuture<>();
 
     /**
@@ -25,12 +25,12 @@ public final class SharedListener {
             throw new IllegalStateException(
                     "the listener is already open: register handlers before the roles start");
         }
-        guests.addAll(handlers);
+        registered.addAll(handlers);
     }
 
-    /** The handlers of guests, for the role that opens the listener. */
-    public List<ApiHandler> guests() {
-        return List.copyOf(guests);
+    /** The handlers of registered, for the role that opens the listener. */
+    public List<ApiHandler> handlers() {
+        return List.copyOf(registered);
     }
 
     /** Reports that the listener is open at these advertised endpoints. */

@@ -163,7 +163,7 @@ public class GatewayConfiguration {
      * The listener for Kafka clients. It is shared with the broker if there is one in this process.
      */
     @Bean(destroyMethod = "")
-    GatewayListener kafkaDoor(
+    GatewayListener kafkaListener(
             GatewayProperties properties,
             LinkedCluster cluster,
             NodeAccess access,
@@ -188,7 +188,7 @@ public class GatewayConfiguration {
                         Clock.system()));
         coordinators.add(new KeyedWriteHandler(idempotencyKeys));
         return new GatewayListener(
-                properties.kafkaDoor(boundHost(environment)),
+                properties.kafkaListener(boundHost(environment)),
                 coordinators,
                 inThisProcess.getIfAvailable(),
                 access,
@@ -285,7 +285,7 @@ public class GatewayConfiguration {
     }
 
     @Bean
-    StreamShutdown gatewayFarewell(GatewayNode node) {
+    StreamShutdown streamShutdown(GatewayNode node) {
         return new StreamShutdown(node);
     }
 

@@ -293,7 +293,7 @@ public record GatewayProperties(
     /**
      * @param httpHost the address that HTTP is served on
      */
-    GatewayListenerConfig kafkaDoor(String httpHost) {
+    GatewayListenerConfig kafkaListener(String httpHost) {
         String host = kafkaHost == null ? httpHost : kafkaHost;
         return new GatewayListenerConfig(
                 nodeId,
@@ -363,7 +363,7 @@ public record GatewayProperties(
                 new OpenListeners.Bound(
                         nodeId,
                         httpHost,
-                        kafkaDoor(httpHost).host(),
+                        kafkaListener(httpHost).host(),
                         new AnonymousAccess(
                                 brokerProperties, isTransition, signIn.mode()::rejectsAnonymous)));
     }

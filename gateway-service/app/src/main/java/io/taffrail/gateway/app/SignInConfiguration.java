@@ -60,7 +60,7 @@ class SignInConfiguration {
     @Bean
     HttpAuthentication signIn(
             GatewayProperties properties,
-            CallerPermissions rights,
+            CallerPermissions permissions,
             ClusterMetadata metadata,
             AuthorizedClients ports,
             GatewayTime time,
@@ -79,7 +79,7 @@ class SignInConfiguration {
                         .settings(
                                 properties.brokerProperties(),
                                 environment.getProperty(TRANSITION, Boolean.class, false)),
-                rights,
+                permissions,
                 accounts,
                 ClusterSecret.read(secret, accounts),
                 new Passwords(time.clock()),

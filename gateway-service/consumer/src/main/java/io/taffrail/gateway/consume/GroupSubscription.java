@@ -199,8 +199,8 @@ public final class GroupSubscription {
     /** Moves automatic commits back until the client has confirmed their records. Any thread. */
     public void requireConfirmation() {
         if (!membership.isManualAck()) {
-            List<Mark> withdrawn = partitions.undoAcknowledgements();
-            receiver.whenRead(() -> onRead(withdrawn));
+            List<Mark> undone = partitions.undoAcknowledgements();
+            receiver.whenRead(() -> onRead(undone));
         }
     }
 

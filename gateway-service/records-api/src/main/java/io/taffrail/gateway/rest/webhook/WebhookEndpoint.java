@@ -147,14 +147,14 @@ public final class WebhookEndpoint {
         var _ = orProblem(services.metadata().topic(id.topic()));
         orProblem(QueueStateTopic.unsupported(services.metadata().image()));
         Webhook before = find(id);
-        Put asked =
+        Put put =
                 QueueEndpoint.body(
                         bodies, call, PutRequest.class, request -> validate(request, id, before));
-        if (!asked.configs.isEmpty()) {
+        if (!put.configs.isEmpty()) {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, id.group());
         }
         WebhookServices shared = workers.services();
-        String rejection = shared.targets().violation(asked.url, shared.resolver());
+        String rejection = shared.targets().violation(put.url, shared.resolver());
         if (rejection != null) {
             orProblem(new Rejection(ErrorCode.POLICY_VIOLATION, rejection));
         }
@@ -162,15 +162,15 @@ public final class WebhookEndpoint {
                 new Webhook(
                         id,
                         UUID.randomUUID(),
-                        asked.url.toString(),
-                        asked.concurrency,
+                        put.url.toString(),
+                        put.concurrency,
                         call.caller().caller(),
                         services.clock().nowMs(),
                         before != null
                                 ? before.secrets()
                                 : List.of(
                                         Objects.requireNonNullElseGet(
-                                                asked.secret, WebhookSecrets::generate)));
+                                                put.secret, WebhookSecrets::generate)));
         short level = services.metadata().image().featureLevel(RulesLevels.FEATURE);
         if (webhook.hasUnderscoreInHost() && level < RulesLevels.NOTIFICATIONS) {
             throw new ProblemException(
@@ -184,7 +184,7 @@ public final class WebhookEndpoint {
         Map<String, String> stored =
                 services.metadata().image().configs(ConfigResource.group(id.group()));
         List<ConfigChange> requested =
-                DeadLetterCopies.addTo(asked.configs, services.metadata().image(), id.group());
+                DeadLetterCopies.addTo(put.configs, services.metadata().image(), id.group());
         List<ConfigChange> changes =
                 before == null ? definitions.withDefaults(id, requested) : requested;
         QueueAdministration.authorizeDeadLetters(

@@ -20,7 +20,7 @@ import org.springframework.boot.SpringApplication;
  * input. One process runs all nodes, because only its first start is slow. It exits when the tests
  * do, and deletes its files.
  */
-final class NodesOfTests {
+final class EmbeddedNodeServer {
 
     private static final long STOP_WITHIN_SECONDS = 10;
 
@@ -38,7 +38,7 @@ final class NodesOfTests {
     /** Keyed by data directory. */
     private final Map<String, Running> running = new HashMap<>();
 
-    private NodesOfTests() {}
+    private EmbeddedNodeServer() {}
 
     /**
      * @param arguments the directory for its files, which is also its temporary directory
@@ -50,7 +50,7 @@ final class NodesOfTests {
         System.setOut(System.err);
         LOGGED.forEach((name, level) -> System.setProperty("logging.level." + name, level));
         SpringApplication.getShutdownHandlers().add(() -> delete(Path.of(arguments[0])));
-        var nodes = new NodesOfTests();
+        var nodes = new EmbeddedNodeServer();
         try (var requests = new ObjectInputStream(System.in)) {
             while (true) {
                 responses.writeObject(nodes.handle(List.of((String[]) requests.readObject())));
@@ -84,7 +84,7 @@ final class NodesOfTests {
             if (StartFailure.isBug(e)) {
                 // Get the logger only here: logging must not start while standard output is still
                 // the response stream.
-                LoggerFactory.getLogger(NodesOfTests.class)
+                LoggerFactory.getLogger(EmbeddedNodeServer.class)
                         .error("a test node could not execute a command", e);
             }
             return new String[] {StartFailure.reason(e)};
