@@ -110,7 +110,7 @@
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-dashboard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>gateway-app</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>schema-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>schema-formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>schema-rules</artifactId><version>${project.version}</version></dependency>

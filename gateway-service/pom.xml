@@ -23,4 +23,20 @@
     <module>dashboard</module>
     <module>app</module>
   </modules>
+
+  <!-- MemoryCluster runs their handlers. Their own dependencies would add Spring Boot's auto-configuration to the tests. -->
+  <dependencies>
+    <dependency>
+      <groupId>io.taffrail</groupId>
+      <artifactId>broker-service</artifactId>
+      <scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.taffrail</groupId>
+      <artifactId>controller-service</artifactId>
+      <scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+  </dependencies>
 </project>

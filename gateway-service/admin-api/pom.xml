@@ -11,6 +11,5 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-records-api</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

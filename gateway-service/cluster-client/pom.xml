@@ -13,17 +13,4 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The cluster in memory, for the tests of the other modules. -->
-          <execution><goals><goal>test-jar</goal></goals></execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

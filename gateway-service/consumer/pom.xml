@@ -12,7 +12,8 @@
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -13,7 +13,6 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>schema-formats</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>

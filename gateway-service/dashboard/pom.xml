@@ -12,6 +12,7 @@
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-admin-api</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>sql</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -14,6 +14,5 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -16,6 +16,7 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>metrics</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-ui</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -15,6 +15,8 @@ class ArchitectureTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
+                    // The fixtures of other modules are in test jars.
+                    .withImportOption(location -> !location.contains("-tests.jar"))
                     .importPackages("io.taffrail.gateway");
 
     @Test

@@ -197,10 +197,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
             Short highest = highestVersions.get(pending.api.key());
             if (highest == null || highest < pending.wantedVersion) {
                 pending.result.completeExceptionally(
-                        new NodeUnavailable(
-                                "node " + address + " does not support " + pending.api.name(),
-                                null,
-                                true));
+                        NodeUnavailable.unknownApi(address, pending.api));
             } else {
                 boolean isAnyVersion = pending.wantedVersion == NodeClient.HIGHEST_COMMON;
                 int version =

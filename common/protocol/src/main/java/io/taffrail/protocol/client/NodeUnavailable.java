@@ -1,5 +1,6 @@
 package io.taffrail.protocol.client;
 
+import io.taffrail.protocol.wire.Api;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,11 @@ public final class NodeUnavailable extends IOException {
         this(message, cause, false);
     }
 
-    NodeUnavailable(String message, @Nullable Throwable cause, boolean isUnknownApi) {
+    public static NodeUnavailable unknownApi(NodeAddress node, Api api) {
+        return new NodeUnavailable("node " + node + " does not support " + api.name(), null, true);
+    }
+
+    private NodeUnavailable(String message, @Nullable Throwable cause, boolean isUnknownApi) {
         super(message, cause);
         this.isUnknownApi = isUnknownApi;
     }

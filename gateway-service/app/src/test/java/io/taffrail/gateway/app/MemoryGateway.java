@@ -1,23 +1,25 @@
 package io.taffrail.gateway.app;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.taffrail.gateway.link.AuthorizedClients;
+import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.link.ClusterHistory;
+import io.taffrail.gateway.link.ClusterOperations;
+import io.taffrail.gateway.link.GroupAdmin;
+import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.KeyedWrites;
-import io.taffrail.gateway.link.MemoryBrokers;
+import io.taffrail.gateway.link.LocalGroups;
 import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryForUsers;
 import io.taffrail.gateway.link.MemoryGroups;
 import io.taffrail.gateway.link.MemoryHistory;
-import io.taffrail.gateway.link.MemoryOperations;
 import io.taffrail.gateway.link.MemoryTransactions;
 import io.taffrail.gateway.link.TransactionDirectory;
+import io.taffrail.gateway.link.Transactions;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.kernel.config.NodeAccess;
-import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.ThreadLoop;
 import io.taffrail.schema.SchemaType;
@@ -28,7 +30,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -38,14 +39,19 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
 
-/** The gateway's real web server on a free port, over a cluster in memory. */
+/** The gateway's real web server on a free port, over a {@link MemoryCluster}. */
 public final class MemoryGateway implements AutoCloseable {
 
     private final ConfigurableApplicationContext context;
+    private final MemoryCluster cluster;
+    private final MemoryGroups groups;
 
     private MemoryGateway(ConfigurableApplicationContext context) {
         this.context = context;
+        this.cluster = context.getBean(MemoryCluster.class);
+        this.groups = new MemoryGroups(cluster);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -54,68 +60,70 @@ public final class MemoryGateway implements AutoCloseable {
     @Import(GatewayWebConfiguration.class)
     static class Beans {
 
+        /** Open to everyone, unless the test restricts access in the gateway's settings. */
         @Bean
-        MemoryCluster memoryCluster() {
-            var cluster = new MemoryCluster();
-            cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.TRANSACTIONS));
+        NodeAccess nodeAccess(GatewayProperties properties) {
+            return new NodeAccess(properties.brokerProperties());
+        }
+
+        /** The gateway closes it last. */
+        @Bean(destroyMethod = "")
+        @Primary
+        MemoryCluster memoryCluster(GatewayProperties properties, NodeAccess access) {
+            var cluster =
+                    new MemoryCluster(properties.nodeId(), properties.brokerProperties(), access);
+            cluster.listen(access::follow);
             return cluster;
         }
 
-        @Bean
-        MemoryGroups memoryGroups(MemoryCluster cluster) {
-            return new MemoryGroups(cluster);
+        @Bean(destroyMethod = "")
+        AuthorizedClients authorizedClients(MemoryCluster cluster) {
+            return cluster.linked();
+        }
+
+        @Bean(destroyMethod = "")
+        LocalGroups localGroups(MemoryCluster cluster) {
+            return cluster.localGroups();
         }
 
         @Bean
-        MemoryBrokers memoryBrokers(MemoryCluster cluster) {
-            return new MemoryBrokers(cluster);
+        ClusterOperations clusterOperations(MemoryCluster cluster) {
+            return cluster.linked().operations();
+        }
+
+        @Bean
+        GroupCalls groupCalls(MemoryCluster cluster) {
+            return cluster.linked().groups();
+        }
+
+        @Bean
+        GroupAdmin groupDirectory(MemoryCluster cluster) {
+            return cluster.linked().groupDirectory();
         }
 
         @Bean
         TransactionDirectory transactionDirectory(MemoryCluster cluster) {
-            return cluster.transactionDirectory();
+            return cluster.linked().transactionDirectory();
         }
 
         @Bean
-        MemoryHistory memoryHistory() {
-            return new MemoryHistory();
+        BrokerProbe brokerProbe(MemoryCluster cluster) {
+            return cluster.linked().brokerProbe();
         }
 
         @Bean
-        MemoryOperations memoryOperations(MemoryCluster cluster) {
-            return new MemoryOperations(cluster);
+        ClusterHistory clusterHistory(MemoryCluster cluster) {
+            return cluster.linked().history();
         }
 
         @Bean
-        MemoryTransactions memoryTransactions(MemoryCluster cluster, MemoryGroups groups) {
-            return new MemoryTransactions(cluster, groups);
-        }
-
-        /** There is no other gateway. */
-        @Bean
-        KeyedWrites otherGateways() {
-            return (gateway, _, _) ->
-                    CompletableFuture.completedFuture(
-                            CallResult.failure(
-                                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                                    "there is no gateway " + gateway));
-        }
-
-        /** Open to everyone, unless the test restricts access in the gateway's settings. */
-        @Bean
-        NodeAccess nodeAccess(GatewayProperties properties, MemoryCluster cluster) {
-            var access = new NodeAccess(properties.brokerProperties());
-            cluster.listen(access::follow);
-            return access;
+        Transactions transactions(MemoryCluster cluster) {
+            return cluster.linked().transactions();
         }
 
         @Bean
-        MemoryForUsers memoryForUsers(
-                MemoryCluster cluster,
-                MemoryGroups groups,
-                MemoryBrokers brokers,
-                MemoryHistory history) {
-            return new MemoryForUsers(cluster, groups, brokers, history);
+        KeyedWrites keyedWrites(MemoryCluster cluster) {
+            return cluster.linked().keyedWrites();
         }
 
         @Bean
@@ -131,7 +139,7 @@ public final class MemoryGateway implements AutoCloseable {
         }
 
         @Bean
-        StreamShutdown gatewayFarewell(GatewayNode node) {
+        StreamShutdown streamShutdown(GatewayNode node) {
             return new StreamShutdown(node);
         }
     }
@@ -156,7 +164,7 @@ public final class MemoryGateway implements AutoCloseable {
     }
 
     public MemoryCluster cluster() {
-        return context.getBean(MemoryCluster.class);
+        return cluster;
     }
 
     /** Registers an Avro schema, and returns its id. */
@@ -173,19 +181,15 @@ public final class MemoryGateway implements AutoCloseable {
     }
 
     public MemoryTransactions transactions() {
-        return context.getBean(MemoryTransactions.class);
+        return new MemoryTransactions(cluster);
     }
 
     public MemoryGroups groups() {
-        return context.getBean(MemoryGroups.class);
-    }
-
-    public MemoryBrokers brokers() {
-        return context.getBean(MemoryBrokers.class);
+        return groups;
     }
 
     public MemoryHistory history() {
-        return context.getBean(MemoryHistory.class);
+        return cluster.history();
     }
 
     public GatewayNode node() {
@@ -223,11 +227,19 @@ public final class MemoryGateway implements AutoCloseable {
         return URI.create("ws://localhost:" + port() + path);
     }
 
+    /** Stops the gateway, and leaves the cluster running. */
+    public void stop() {
+        if (context.isActive()) {
+            GatewayNode node = node();
+            context.close();
+            node.close();
+        }
+    }
+
     @Override
     public void close() {
-        GatewayNode node = node();
-        context.close();
-        node.close();
+        stop();
+        cluster.close();
     }
 
     /** For manual testing: {@code MemoryGateway 8080}. */

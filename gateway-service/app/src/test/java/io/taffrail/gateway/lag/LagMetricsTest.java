@@ -49,7 +49,7 @@ class LagMetricsTest {
         var joining =
                 new Heartbeat("billing", "m", GroupCalls.JOINING, 1, List.of("orders"), Set.of());
         gateway.groups().heartbeat(joining);
-        gateway.groups().commit("billing", "m", 1, Map.of(FIRST, 1L));
+        gateway.groups().commit("billing", "m", 2, Map.of(FIRST, 1L));
 
         await().untilAsserted(() ->
                 assertThat(scrape())
@@ -71,7 +71,7 @@ class LagMetricsTest {
                         line.startsWith("kafka_consumergroup_lag{")
                                 && line.contains("partition=\"1\""));
 
-        gateway.groups().commit("billing", "m", 1, Map.of(FIRST, 2L));
+        gateway.groups().commit("billing", "m", 2, Map.of(FIRST, 2L));
         await().untilAsserted(() ->
                 assertThat(scrape())
                         .contains(

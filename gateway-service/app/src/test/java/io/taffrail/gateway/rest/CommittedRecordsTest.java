@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.gateway.ws.SocketProbe;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
@@ -64,13 +62,7 @@ class CommittedRecordsTest {
     }
 
     private static void write(String topic, long producer, String text) {
-        gateway.cluster()
-                .produce(
-                        new TopicPartition(topic, 0),
-                        TransactionalLog.batch(producer, 0, text),
-                        ProduceAcks.ALL,
-                        1_000)
-                .join();
+        gateway.cluster().appendInTransaction(new TopicPartition(topic, 0), producer, text);
     }
 
     private static void end(String topic, long producer, boolean isCommitted) {

@@ -8,6 +8,7 @@ import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.protocol.api.WireIds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -19,8 +20,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -240,15 +244,17 @@ class SearchTest {
                 .rejectNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.KAFKA_STORAGE_ERROR);
         assertThat(http.get(path).body()).contains("\"found\":6,", "\"reason\":\"end\"");
 
-        gateway.cluster().rejectNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        deleteAtNextFetch("moving");
         assertThat(http.get(path).statusCode()).isEqualTo(404);
-        gateway.cluster().rejectNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        fill("moving", 2, 6);
+        deleteAtNextFetch("moving");
         assertThat(http.get(path, "Accept", EVENTS).body())
                 .contains(
                         "event: error\ndata: {\"type\":\"error\",\"error\":{\"error_code\":40401,",
                         "\"retryable\":false},\"next\":\"moving:0=0,1=0\"}")
                 .doesNotContain("event: done");
-        gateway.cluster().rejectNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        fill("moving", 2, 6);
+        deleteAtNextFetch("moving");
         assertThatThrownBy(() -> http.get(path, "Accept", LINES))
                 .as("lines without their end are not taken for the whole")
                 .isInstanceOf(IOException.class);
@@ -310,5 +316,22 @@ class SearchTest {
                 .results()
                 .map(found -> found.group(1) + "/" + found.group(2))
                 .toList();
+    }
+
+    /** A leader that does not know a topic is retried for as long as the metadata has it. */
+    private static void deleteAtNextFetch(String topic) {
+        Uuid id = WireIds.wire(gateway.cluster().image().topic(topic).id());
+        var isDue = new AtomicBoolean(true);
+        gateway.cluster()
+                .intercept(
+                        FetchRequestData.class,
+                        (request, onward) -> {
+                            if (request.topics().stream()
+                                            .anyMatch(each -> each.topicId().equals(id))
+                                    && isDue.getAndSet(false)) {
+                                gateway.cluster().deleteTopic(topic);
+                            }
+                            return onward.get();
+                        });
     }
 }

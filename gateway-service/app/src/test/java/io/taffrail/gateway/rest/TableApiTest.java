@@ -374,6 +374,7 @@ class TableApiTest {
     @Test
     void aPlainPutDoesNotWaitForALongLogToBeRead() throws Exception {
         addTable("long", 1);
+        gateway.cluster().configure("long", "max.message.bytes", Integer.toString(4 << 20));
         var writer = new BatchWriter(Compression.NONE, 4 << 20);
         for (int i = 0; i <= 100_000; i++) {
             writer.append(1_000, new byte[] {'k'}, new byte[] {'v'}, List.of());

@@ -121,6 +121,7 @@ class FlowControlTest {
 
     private static String addLargeRecord(MemoryGateway to) {
         to.cluster().addTopic("large", 1);
+        to.cluster().configure("large", "max.message.bytes", "13000000");
         String value = "v".repeat(12_000_000);
         var writer = new BatchWriter(Compression.NONE, 1);
         writer.append(1000, null, value.getBytes(StandardCharsets.US_ASCII), List.of());

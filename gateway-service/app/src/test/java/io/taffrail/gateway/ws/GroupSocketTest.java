@@ -190,10 +190,12 @@ class GroupSocketTest {
             probe.hear("assigned");
             assertThat(groups.memberCount("stopping")).isOne();
 
-            stopping.close();
+            stopping.stop();
 
             assertThat(groups.memberCount("stopping")).isZero();
             assertThat(probe.hear("going_away")).contains("reconnect_after_ms");
+        } finally {
+            stopping.close();
         }
     }
 

@@ -58,7 +58,7 @@ class LagSocketTest {
             post("billing");
             assertThat(probe.hear()).contains("\"lag\":1,", "\"end\":1,");
 
-            gateway.groups().commit("billing", "m", 1, Map.of(at("billing"), 1L));
+            gateway.groups().commit("billing", "m", 2, Map.of(at("billing"), 1L));
             await().untilAsserted(() ->
                     assertThat(probe.hear())
                             .contains("\"lag\":0,\"lag_seconds\":0,", "\"committed\":1,"));
@@ -86,7 +86,7 @@ class LagSocketTest {
                                     + "\"members\":0,\"lag\":0,\"lag_seconds\":0}");
             probe.hear("caught_up");
 
-            gateway.groups().delete("all").join();
+            gateway.groups().delete("all");
             String gone = probe.hear();
             while (!gone.contains("\"group\":\"all\"")) {
                 gone = probe.hear();

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
@@ -31,9 +30,7 @@ public interface BrokerProbe {
      * The writes that the broker currently rejects, and why. Older brokers do not support this
      * request.
      */
-    default CompletableFuture<CallResult<List<RejectedWrites>>> rejectedWrites(int brokerId) {
-        return CompletableFuture.completedFuture(CallResult.of(List.of()));
-    }
+    CompletableFuture<CallResult<List<RejectedWrites>>> rejectedWrites(int brokerId);
 
     /**
      * The broker's compaction status. Older brokers do not support this request.
@@ -41,29 +38,18 @@ public interface BrokerProbe {
      * @param topic the topic whose logs to report; null for the logs that currently cannot be
      *     compacted
      */
-    default CompletableFuture<CallResult<BrokerCompaction>> compaction(
-            int brokerId, @Nullable String topic) {
-        return CompletableFuture.completedFuture(CallResult.of(BrokerCompaction.NONE));
-    }
+    CompletableFuture<CallResult<BrokerCompaction>> compaction(
+            int brokerId, @Nullable String topic);
 
     /**
      * The broker's JVM and request times. A broker of an older release does not report them.
      *
      * @param includesLogs whether to add the size of each replica
      */
-    default CompletableFuture<CallResult<BrokerStats>> stats(int brokerId, boolean includesLogs) {
-        return CompletableFuture.completedFuture(
-                CallResult.failure(
-                        ErrorCode.INVALID_REQUEST,
-                        "broker " + brokerId + " reports no statistics"));
-    }
+    CompletableFuture<CallResult<BrokerStats>> stats(int brokerId, boolean includesLogs);
 
     /** Counts, lists, adopts or removes stray logs. A broker of an older release reports none. */
-    default CompletableFuture<CallResult<StrayLogsResponse>> strays(
-            int brokerId, StrayLogsRequest request) {
-        return CompletableFuture.completedFuture(
-                CallResult.of(new StrayLogsResponse(0, List.of())));
-    }
+    CompletableFuture<CallResult<StrayLogsResponse>> strays(int brokerId, StrayLogsRequest request);
 
     /** The progress of the partition's replicas, as reported by its current leader. */
     CompletableFuture<CallResult<PartitionStatus>> partitionStatus(TopicPartition partition);

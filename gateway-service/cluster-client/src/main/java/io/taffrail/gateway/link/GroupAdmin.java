@@ -32,9 +32,7 @@ public interface GroupAdmin {
      * The number and causes of recent rebalances. Omits the groups of a coordinator that does not
      * respond. Never fails.
      */
-    default CompletableFuture<List<GroupRebalances>> rebalances() {
-        return CompletableFuture.completedFuture(List.of());
-    }
+    CompletableFuture<List<GroupRebalances>> rebalances();
 
     /** A group, its members and its committed offsets. */
     record GroupStatus(Description description, Map<TopicPartition, Long> committed) {}

@@ -54,7 +54,7 @@ class GroupSubscriptionTest {
         var fetches = new SharedFetches(cluster, new FeedLimits(1_000, 1_000, 100_000));
         var services =
                 new GroupServices(
-                        groups,
+                        cluster.linked().groups(),
                         new Subscriptions(cluster, fetches, clock),
                         new OpenStreams(),
                         loop,

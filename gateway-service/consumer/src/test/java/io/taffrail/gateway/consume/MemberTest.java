@@ -2,6 +2,7 @@ package io.taffrail.gateway.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.consume.MemberPartitions.Lease;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class MemberTest implements MemberTransport {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
-    private final MemoryCluster cluster = new MemoryCluster();
+    private final MemoryCluster cluster = MemoryCluster.inVirtualTime(Clock.system());
     private final MemoryGroups groups = new MemoryGroups(cluster);
     private final VirtualLoop loop = new VirtualLoop();
     private final CompletableFuture<Void> revocationRead = new CompletableFuture<>();
@@ -43,7 +44,7 @@ class MemberTest implements MemberTransport {
         var subscriptions = new Subscriptions(cluster, fetches, Clock.system());
         var services =
                 new GroupServices(
-                        groups,
+                        cluster.linked().groups(),
                         subscriptions,
                         new OpenStreams(),
                         loop,

@@ -6,7 +6,6 @@ import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -97,8 +96,7 @@ class GroupLagsTest {
     @Test
     void markersAndAbortedRecordsAreNotUnread() {
         for (long producer = 1; producer <= 2; producer++) {
-            cluster.produce(FIRST, TransactionalLog.batch(producer, 0, "a"), ProduceAcks.ALL, 1_000)
-                    .join();
+            cluster.appendInTransaction(FIRST, producer, "a");
             cluster.endTransaction(FIRST, producer, producer == 1);
         }
         assertThat(only(committed(FIRST, 1)).records()).isZero();

@@ -21,7 +21,7 @@ class LagWatchTest {
     private final MemoryGroups groups = new MemoryGroups(cluster);
     private final LagWatch watch =
             new LagWatch(
-                    groups,
+                    cluster.linked().groupDirectory(),
                     new GroupLags(cluster, new FirstUnread(cluster, cluster)),
                     Clock.system(),
                     10);

@@ -3,6 +3,7 @@ package io.taffrail.gateway.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.keys.Murmur2;
+import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.MemoryHistory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -12,14 +13,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class KeyPartitionsTest {
 
     private static final UUID ID = new UUID(1, 2);
 
-    private final MemoryHistory history = new MemoryHistory();
-    private final KeyPartitions partitions = new KeyPartitions(history, KnownSchemas.NONE);
+    private final MemoryCluster cluster = new MemoryCluster();
+    private final MemoryHistory history = cluster.history();
+    private final KeyPartitions partitions =
+            new KeyPartitions(cluster.linked().history(), KnownSchemas.NONE);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
 
     /** The hashes are those of librdkafka's own test of its partitioners. */
     @Test

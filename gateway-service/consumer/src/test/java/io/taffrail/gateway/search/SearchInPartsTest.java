@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.MemoryBudget;
@@ -151,8 +152,8 @@ class SearchInPartsTest {
     @Test
     void offsetsThatCompactionHasEmptiedAreSearched() throws Exception {
         TopicPartition partition = filled("compacted", 3);
-        cluster.compactAway(partition, 2);
-        cluster.compactAway(partition, 0);
+        cluster.omitBatch(partition, cluster.endOffset(partition) - 1);
+        cluster.omitBatch(partition, 0);
         var found = new Found();
         try (Search search = begin(partition)) {
             while (!search.isEnded()) {

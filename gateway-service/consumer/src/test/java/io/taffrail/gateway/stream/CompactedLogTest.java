@@ -42,7 +42,7 @@ class CompactedLogTest {
         write("c", "a", "d");
         write("x", "x", "x");
         cluster.compact(ORDERS);
-        cluster.compactAway(ORDERS, 3);
+        cluster.omitBatch(ORDERS, 11);
         assertThat(cluster.endOffset(ORDERS)).isEqualTo(12);
     }
 

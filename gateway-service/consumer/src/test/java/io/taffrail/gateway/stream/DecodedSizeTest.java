@@ -36,6 +36,7 @@ class DecodedSizeTest {
     @BeforeEach
     void addTopic() {
         cluster.addTopic("logs", 1);
+        cluster.configure("logs", "max.message.bytes", Integer.toString(64 * MB));
     }
 
     @AfterEach

@@ -6,9 +6,9 @@ import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -74,8 +74,7 @@ class PositionsTest {
     }
 
     private void transaction(long producer, boolean isCommitted) {
-        cluster.produce(ORDERS, TransactionalLog.batch(producer, 0, "a"), ProduceAcks.ALL, 1000)
-                .join();
+        cluster.appendInTransaction(ORDERS, producer, "a");
         cluster.endTransaction(ORDERS, producer, isCommitted);
     }
 

@@ -77,7 +77,7 @@ class TablesTest {
         write(FIRST, "a", "2");
         write(FIRST, "gone", null);
         cluster.compact(FIRST);
-        cluster.compactAway(FIRST, 3);
+        cluster.omitBatch(FIRST, 3);
 
         assertThat(latest(FIRST, "a")).isEqualTo(2);
         assertThat(latest(FIRST, "b")).isEqualTo(1);
@@ -124,6 +124,7 @@ class TablesTest {
     void aTableThatDoesNotLoadInTimeReportsItsProgress() {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
+        assertThat(cluster.endOffset(FIRST)).isOne();
         cluster.holdFetches();
         var impatient =
                 new Scheduler() {

@@ -56,7 +56,6 @@ class ShardOwnersTest extends ShardsInMemory {
         commit(one, 7);
         commit(one, 8);
         cluster.compact(SHARD);
-        cluster.compactAway(SHARD, 0);
 
         assign(OTHER);
 
@@ -69,7 +68,7 @@ class ShardOwnersTest extends ShardsInMemory {
         assign(ONE);
         commit(one, 7);
         commit(one, 8);
-        cluster.compactAway(SHARD, 1);
+        cluster.omitBatch(SHARD, cluster.endOffset(SHARD) - 1);
 
         assign(OTHER);
 

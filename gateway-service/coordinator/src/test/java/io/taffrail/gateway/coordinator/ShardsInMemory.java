@@ -46,7 +46,7 @@ abstract class ShardsInMemory {
     static final int OTHER = 1001;
 
     final SharedPool memory = new SharedPool(memoryBytes());
-    final MemoryCluster cluster = new MemoryCluster();
+    final MemoryCluster cluster = MemoryCluster.forCoordinators();
     final List<ThreadLoop> loops = new ArrayList<>();
     final List<Throwable> broken = new CopyOnWriteArrayList<>();
     final AtomicReference<FaultyMachine.Step> fault = new AtomicReference<>();

@@ -20,7 +20,7 @@ class CanaryTest {
 
     private static final long SECOND_NS = 1_000_000_000L;
 
-    private final MemoryCluster cluster = new MemoryCluster();
+    private final MemoryCluster cluster = MemoryCluster.inVirtualTime(Clock.system());
     private final AtomicLong nowNs = new AtomicLong();
     private final AtomicInteger came = new AtomicInteger();
     private final AtomicLong lostNs = new AtomicLong();
@@ -63,6 +63,9 @@ class CanaryTest {
 
     @Test
     void theTopicIsCreatedOnceItIsInternalAndOneRecordArrivesEachSecond() {
+        cluster.apply(
+                new FeatureLevelChanged(
+                        RulesLevels.FEATURE, (short) (CanaryTopic.INTERNAL_FROM_LEVEL - 1)));
         canary.tick();
         assertThat(cluster.image().topics()).as("it would be seen by everybody").isEmpty();
         raise();

@@ -6,7 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryOperations;
+import io.taffrail.gateway.link.PartitionWriter.Produced;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -15,19 +16,21 @@ import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
-import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
-import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,20 +41,22 @@ class LeaderDrillTest {
     private static final int STEADY_MS = 100;
     private static final int GAP_MS = 200;
     private static final int PATIENT_MS = 10_000;
-    private static final int IMPATIENT_MS = 50;
+    private static final int IMPATIENT_MS = 250;
 
     /** Long enough for several records to time out, as the first ones do on a slow machine. */
-    private static final int IMPATIENT_STEADY_MS = 500;
+    private static final int IMPATIENT_STEADY_MS = 1_000;
 
     private final MemoryCluster cluster = new MemoryCluster();
-    private final ClusterOperations operations = new MemoryOperations(cluster);
+    private final ClusterOperations operations = cluster.linked().operations();
     private final Clock clock = Clock.system();
+    private final Queue<Supplier<CompletableFuture<?>>> moves = new ConcurrentLinkedQueue<>();
+    private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
     private final LeaderDrill drill = drill(STEADY_MS, PATIENT_MS);
     private final LeaderDrill impatient = drill(IMPATIENT_STEADY_MS, IMPATIENT_MS);
 
     private LeaderDrill drill(int steadyMs, int giveUpMs) {
         return new LeaderDrill(
-                new CanaryRecords(cluster, cluster, cluster, cluster, clock),
+                new CanaryRecords(cluster, cluster, this::produce, cluster, clock),
                 cluster,
                 clock,
                 steadyMs,
@@ -60,22 +65,32 @@ class LeaderDrillTest {
 
     @BeforeEach
     void register() {
-        cluster.apply(
-                new FeatureLevelChanged(RulesLevels.FEATURE, CanaryTopic.INTERNAL_FROM_LEVEL));
-        for (int broker = 2; broker <= 3; broker++) {
-            cluster.apply(
-                    new NodeRegistered(
-                            new NodeImage(
-                                    broker,
-                                    NodeRole.BROKER,
-                                    broker,
-                                    new UUID(1, broker),
-                                    List.of(),
-                                    null,
-                                    false,
-                                    false,
-                                    List.of())));
+
+        cluster.addBroker(2);
+        cluster.addBroker(3);
+        cluster.intercept(
+                AlterPartitionReassignmentsRequestData.class,
+                (_, onward) -> beforeNextWrite(onward));
+        cluster.intercept(ElectLeadersRequestData.class, (_, onward) -> beforeNextWrite(onward));
+    }
+
+    /** The leader moves between two records, so that only the test's own faults fail a record. */
+    private CompletableFuture<ApiMessage> beforeNextWrite(
+            Supplier<CompletableFuture<ApiMessage>> request) {
+        var response = new CompletableFuture<ApiMessage>();
+        moves.add(() -> request.get().thenAccept(response::complete));
+        return response;
+    }
+
+    private synchronized CompletableFuture<CallResult<Produced>> produce(
+            TopicPartition partition, ByteBuffer batch, ProduceAcks acks, int timeoutMs) {
+        Supplier<CompletableFuture<?>> move = moves.poll();
+        if (move != null) {
+            lastWrite.thenCompose(_ -> move.get()).join();
         }
+        var written = cluster.produce(partition, batch, acks, timeoutMs);
+        lastWrite = written;
+        return written;
     }
 
     @AfterEach
@@ -163,13 +178,14 @@ class LeaderDrillTest {
                         " ms (leader 1, in-sync replicas [1, 2]): the leader was not moved");
         assertThat(partition()).isEqualTo(before);
         cluster.releaseWrites();
+        await().until(() -> cluster.batches(new TopicPartition(CanaryTopic.NAME, 0)).size() > 0);
         assertThat(report(impatient.run(operations)).toBroker()).isEqualTo(2);
     }
 
     @Test
     void aReplicaThatCannotLeadIsSkipped() throws Exception {
         cluster.addTopic(CanaryTopic.NAME, 1, List.of(1, 2, 3));
-        cluster.apply(new NodeFenced(2, 2));
+        cluster.killBroker(2);
 
         assertThat(report(drill.run(operations)).toBroker()).isEqualTo(3);
     }

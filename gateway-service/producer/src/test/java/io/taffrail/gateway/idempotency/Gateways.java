@@ -6,7 +6,6 @@ import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryGroups;
 import io.taffrail.gateway.link.MemoryTransactions;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
@@ -44,9 +43,8 @@ final class Gateways implements AutoCloseable {
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     final VirtualTime time = new VirtualTime();
-    final MemoryCluster cluster = new MemoryCluster();
-    final MemoryTransactions transactions =
-            new MemoryTransactions(cluster, new MemoryGroups(cluster));
+    final MemoryCluster cluster = MemoryCluster.inVirtualTime(time);
+    final MemoryTransactions transactions = new MemoryTransactions(cluster);
     final FaultyTransactions network;
     final Set<String> unwritable = new HashSet<>();
     long retentionMs = 24 * 3_600_000;
@@ -61,9 +59,11 @@ final class Gateways implements AutoCloseable {
     Gateways(Random random, double faultiness) {
         this.random = random;
         this.network = new FaultyTransactions(transactions, wires, random, faultiness);
-        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.TRANSACTIONS));
+
         cluster.addTopic(ORDERS.topic(), 1);
-        cluster.addTopic(CoordinatedTopics.TRANSACTION_STATE, 3);
+        // Their transaction coordinators keep running when a test kills the rest of a gateway.
+        cluster.addGateway(FIRST + 1);
+        cluster.addGateway(FIRST + 2);
     }
 
     /** One run of a gateway, from its start until it is killed. */

@@ -29,7 +29,7 @@ class ConditionalProducerTest {
     private static final TopicPartition PRICES = new TopicPartition("prices", 0);
     private static final byte[] KEY = {'a'};
 
-    private final MemoryCluster cluster = new MemoryCluster();
+    private final MemoryCluster cluster = MemoryCluster.inVirtualTime(Clock.system());
 
     @BeforeEach
     void start() {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,9 +34,9 @@ class TransactionPoolTest {
     private static final TopicPartition STOCK = new TopicPartition("stock", 0);
 
     private final VirtualTime time = new VirtualTime();
-    private final MemoryCluster cluster = new MemoryCluster();
+    private final MemoryCluster cluster = MemoryCluster.inVirtualTime(time);
     private final MemoryGroups groups = new MemoryGroups(cluster);
-    private final MemoryTransactions transactions = new MemoryTransactions(cluster, groups);
+    private final MemoryTransactions transactions = new MemoryTransactions(cluster);
 
     private final Set<TopicPartition> leaderless = new HashSet<>();
 
@@ -267,10 +268,13 @@ class TransactionPoolTest {
             }
         }
 
+        responses.values().forEach(this::outcome);
+        Map<String, List<Committed>> allOrders = committedByKey(ORDERS);
+        Map<String, List<Committed>> allStock = committedByKey(STOCK);
         responses.forEach((key, response) -> {
-            CallResult<RecordPositions> outcome = outcome(response);
-            List<Committed> orders = committed(ORDERS, key);
-            List<Committed> stock = committed(STOCK, key);
+            CallResult<RecordPositions> outcome = response.join();
+            List<Committed> orders = allOrders.getOrDefault(key, List.of());
+            List<Committed> stock = allStock.getOrDefault(key, List.of());
             assertThat(orders).as("seed %d, %s", seed, key).hasSameSizeAs(stock);
             switch (outcome) {
                 case CallResult.Success<RecordPositions>(RecordPositions places) -> {
@@ -287,9 +291,8 @@ class TransactionPoolTest {
         });
     }
 
-    private List<Committed> committed(TopicPartition partition, String key) {
+    private Map<String, List<Committed>> committedByKey(TopicPartition partition) {
         return transactions.committed(partition).stream()
-                .filter(record -> record.key().equals(key))
-                .toList();
+                .collect(Collectors.groupingBy(Committed::key));
     }
 }

@@ -3,19 +3,19 @@ package io.taffrail.gateway.app.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
+import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.ProtectedTopics;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -47,11 +48,13 @@ class MultiNodePlansTest {
     static void start() {
         gateway = MemoryGateway.start(Map.of());
         client = HttpClient.newHttpClient();
-        gateway.cluster()
-                .apply(
-                        new FeatureLevelChanged(
-                                RulesLevels.FEATURE, CanaryTopic.INTERNAL_FROM_LEVEL));
-        register(2, false);
+
+        gateway.cluster().addBroker(2);
+    }
+
+    @AfterEach
+    void releaseReplication() {
+        gateway.cluster().releaseReplication();
     }
 
     @AfterAll
@@ -62,6 +65,7 @@ class MultiNodePlansTest {
 
     @Test
     void reassignments() {
+        gateway.cluster().holdReplication();
         gateway.cluster().addTopic("moved", 1);
         String path = CLUSTER + "/topics/moved/partitions/0/reassignment";
         Supplier<String> target =
@@ -86,11 +90,11 @@ class MultiNodePlansTest {
     @Test
     void aRebalanceItsCancellationAndADecommission() {
         MemoryGateway shared = gateway;
-        try (MemoryGateway own = MemoryGateway.start(Map.of())) {
+        try (MemoryGateway own = startWithoutTopics()) {
             gateway = own;
-            own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
+
             own.cluster().addTopic("grown", 1);
-            register(2, false);
+            gateway.cluster().addBroker(2);
             Supplier<String> target = () -> partition("grown").targetReplicas().toString();
 
             assertThat(
@@ -120,10 +124,11 @@ class MultiNodePlansTest {
     @Test
     void twoFailedBrokersOfOnePartitionCanBeDecommissioned() {
         MemoryGateway shared = gateway;
-        try (MemoryGateway own = MemoryGateway.start(Map.of())) {
+        try (MemoryGateway own = startWithoutTopics()) {
             gateway = own;
-            own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
-            List.of(2, 3, 4, 5).forEach(id -> register(id, id > 3));
+
+            List.of(2, 3).forEach(own.cluster()::addBroker);
+            List.of(4, 5).forEach(MultiNodePlansTest::registerFenced);
             own.cluster().addTopic("damaged", 1, List.of(1, 4, 5));
 
             assertThat(send("POST", CLUSTER + "/brokers/4/decommission", "").statusCode())
@@ -142,10 +147,10 @@ class MultiNodePlansTest {
     @Test
     void aCancellationRaisesTheMinimumOfInternalTopicsThatHaveGrown() {
         MemoryGateway shared = gateway;
-        try (MemoryGateway own = MemoryGateway.start(Map.of())) {
+        try (MemoryGateway own = startWithoutTopics()) {
             gateway = own;
-            own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
-            List.of(2, 3).forEach(id -> register(id, false));
+
+            List.of(2, 3).forEach(own.cluster()::addBroker);
             String internal = CoordinatedTopics.TRANSACTION_STATE;
             own.cluster().addTopic(internal, 1, List.of(1, 2, 3));
             own.cluster().addTopic("large", 1);
@@ -195,7 +200,7 @@ class MultiNodePlansTest {
 
     @Test
     void theRemovalOfABrokerAndOfAVoter() {
-        register(5, true);
+        registerFenced(5);
         JsonNode broker =
                 planAndApply(
                         "DELETE",
@@ -218,13 +223,7 @@ class MultiNodePlansTest {
     @Test
     void theAbortOfAHangingTransaction() {
         gateway.cluster().addTopic("hanging", 1);
-        gateway.cluster()
-                .produce(
-                        new TopicPartition("hanging", 0),
-                        TransactionalLog.batch(77, 0, "one"),
-                        ProduceAcks.ALL,
-                        1_000)
-                .join();
+        gateway.cluster().appendInTransaction(new TopicPartition("hanging", 0), 77, "one");
         String path = CLUSTER + "/topics/hanging/partitions/0/transactions";
         Supplier<String> open = () -> send("GET", path, "").body();
 
@@ -265,11 +264,22 @@ class MultiNodePlansTest {
         return plan;
     }
 
+    /** A cluster that can be resized, and whose reassignments never complete. */
+    private static MemoryGateway startWithoutTopics() {
+        MemoryGateway own = MemoryGateway.start(Map.of());
+        own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
+        for (TopicImage topic : own.cluster().image().topics()) {
+            own.cluster().apply(new TopicDeleted(topic.id(), topic.name()));
+        }
+        own.cluster().holdReplication();
+        return own;
+    }
+
     private static PartitionImage partition(String topic) {
         return gateway.cluster().image().partition(topic, 0);
     }
 
-    private static void register(int id, boolean isFenced) {
+    private static void registerFenced(int id) {
         gateway.cluster()
                 .apply(
                         new NodeRegistered(
@@ -280,7 +290,7 @@ class MultiNodePlansTest {
                                         UUID.randomUUID(),
                                         List.of(),
                                         null,
-                                        isFenced,
+                                        true,
                                         false,
                                         List.of())));
     }

@@ -6,8 +6,11 @@ import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.gateway.http.route.Route;
 import io.taffrail.gateway.http.route.RouteRequirement;
 import io.taffrail.gateway.http.route.RouteTable;
+import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.KeyText;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +58,9 @@ class RoutePermissionsTest {
                     "/v3/clusters/{cluster}/topic-definitions/{topic}",
                     "{\"name\":\"hidden\",\"partitions\":1}");
 
+    /** Every user may delete their own API keys. */
+    private static final KeyText OWN_KEY = KeyText.generate(new Random(1));
+
     private static SecuredGateway secured;
     private static HttpClient client;
 
@@ -76,6 +83,11 @@ class RoutePermissionsTest {
             assertThat(consumer).contains("one");
         }
         secured.addUser("nobody");
+        secured.gateway()
+                .cluster()
+                .apply(
+                        new ApiKeyChanged(
+                                OWN_KEY.id(), OWN_KEY.toStored("nobody", 0, ApiKey.NEVER)));
         secured.addUser("reader");
         for (Operation operation : List.of(Operation.READ, Operation.DESCRIBE_CONFIGS)) {
             secured.allow("reader", operation, ResourceKind.TOPIC, SHOWN);
@@ -113,6 +125,7 @@ class RoutePermissionsTest {
                 .replace("{partition}", "0")
                 .replace("{offset}", "0")
                 .replace("{broker}", "1")
+                .replace("api-keys/{id}", "api-keys/" + OWN_KEY.id())
                 .replace("{name}", "retention.ms")
                 .replaceAll("\\{\\w+}", "1");
     }

@@ -3,12 +3,17 @@ package io.taffrail.gateway.dashboard.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.ws.SocketProbe;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,15 +70,20 @@ class LiveSocketTest {
                 var other = SocketProbe.open(gateway, PATH)) {
             one.say(subscribe.formatted("first"));
             var seenByOne = (ObjectNode) hear(one, "snapshot").get("data");
-            gateway.brokers().count("shared", 5, 500);
-            JsonNode delta = hear(one, "delta");
-            merge(seenByOne, (ObjectNode) delta.get("data"));
+            var partition = new TopicPartition("shared", 0);
+            var writer = new BatchWriter(Compression.NONE, 1_000);
+            writer.append(1_000, null, new byte[400], List.of());
+            ByteBuffer batch = writer.build();
+            gateway.cluster().produce(partition, batch, ProduceAcks.ALL, 1_000).join();
+            do {
+                merge(seenByOne, (ObjectNode) hear(one, "delta").get("data"));
+            } while (seenByOne.at("/sizeBytes").asLong() == 0);
 
             other.say(subscribe.formatted("second"));
             JsonNode snapshot = hear(other, "snapshot");
             assertThat(snapshot.at("/seq").asLong()).isZero();
-            assertThat(snapshot.at("/data/sizeBytes").asLong()).isEqualTo(500);
-            assertThat(seenByOne.at("/sizeBytes").asLong()).isEqualTo(500);
+            assertThat(snapshot.at("/data/sizeBytes").asLong()).isEqualTo(batch.remaining());
+            assertThat(seenByOne.at("/sizeBytes").asLong()).isEqualTo(batch.remaining());
         }
     }
 

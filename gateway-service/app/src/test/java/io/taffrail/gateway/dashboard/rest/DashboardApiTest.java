@@ -7,17 +7,17 @@ import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.GroupCalls.Heartbeat;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
-import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
-import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeUnregistered;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
-import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.client.NodeUnavailable;
+import io.taffrail.protocol.wire.BrokerCounters;
+import io.taffrail.protocol.wire.BrokerCountersRequest;
+import io.taffrail.protocol.wire.BrokerCountersResponse;
+import io.taffrail.protocol.wire.BrokerStatsRequest;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,7 +45,16 @@ class DashboardApiTest {
     static void start() {
         gateway = MemoryGateway.start(Map.of());
         client = HttpClient.newHttpClient();
-        register(2);
+        gateway.cluster().addBroker(2);
+        gateway.cluster().holdReplication();
+        gateway.cluster()
+                .intercept(
+                        BrokerStatsRequest.class,
+                        (_, _) ->
+                                CompletableFuture.failedFuture(
+                                        new NodeUnavailable("lost by the test", null)));
+        gateway.cluster()
+                .amend(BrokerCountersResponse.class, DashboardApiTest::withDoubledBytesOut);
     }
 
     @AfterAll
@@ -55,6 +66,7 @@ class DashboardApiTest {
     @Test
     void theOverviewHasHealthRatesAndTheHighestLags() throws Exception {
         gateway.cluster().addTopic("bills", 1);
+        gateway.cluster().addTopic("traffic", 1);
         gateway.groups().commit("billing", "", -1, Map.of(new TopicPartition("bills", 0), 0L));
         for (int record = 0; record < 5; record++) {
             post("bills");
@@ -62,7 +74,7 @@ class DashboardApiTest {
         gateway.history().add("NODE_FENCED", "NODE", "2", null, null, null);
 
         await().untilAsserted(() -> {
-            gateway.brokers().count("bills", 10, 1_000);
+            post("traffic");
             JsonNode overview = get("/ui/v1/overview");
             assertThat(overview.at("/clusterId").asString()).isEqualTo("memory-cluster-id");
             assertThat(overview.at("/counts/brokersUp").asInt()).isEqualTo(2);
@@ -86,8 +98,8 @@ class DashboardApiTest {
     @Test
     void nodesHaveTheirStateAndTheirReplicas() throws Exception {
         gateway.cluster().addTopic("held", 3);
-        register(3);
-        gateway.cluster().apply(new NodeFenced(3, 3));
+        gateway.cluster().addBroker(3);
+        gateway.cluster().killBroker(3);
         await().untilAsserted(() -> {
             JsonNode nodes = get("/ui/v1/nodes");
             assertThat(nodes.at("/brokers/1/state").asString()).isEqualTo("up");
@@ -154,6 +166,17 @@ class DashboardApiTest {
                         new PartitionChanged(
                                 id, both.withIsr(List.of(1), List.of(2)), ChangeReason.ISR_SHRUNK));
 
+        for (int record = 0; record < 7; record++) {
+            post("copied");
+        }
+        gateway.cluster()
+                .intercept(
+                        BrokerCountersRequest.class,
+                        (request, onward) ->
+                                "copied".equals(request.topic())
+                                        ? onward.get()
+                                                .thenApply(DashboardApiTest::withLaggingFollower)
+                                        : onward.get());
         JsonNode topic = get("/ui/v1/topics/copied");
 
         assertThat(topic.at("/underReplicated").asInt()).isEqualTo(2);
@@ -219,7 +242,7 @@ class DashboardApiTest {
 
         JsonNode group = get("/ui/v1/groups/lag-member");
         assertThat(group.at("/state").asString()).isEqualTo("Stable");
-        assertThat(group.at("/epoch").asInt()).isEqualTo(1);
+        assertThat(group.at("/epoch").asInt()).isEqualTo(2);
         assertThat(group.at("/members/m1/host").asString()).isEqualTo("/127.0.0.1");
         assertThat(group.at("/members/m1/assigned/lagging").toString()).isEqualTo("[0,1]");
         JsonNode second = group.at("/partitions/1");
@@ -236,7 +259,7 @@ class DashboardApiTest {
         String path = "/ui/v1/series?names=records_in,topic/measured/records_in,broker/1/bytes_in";
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> {
-                    gateway.brokers().count("measured", 10, 1_000);
+                    post("measured");
                     JsonNode view = get(path);
                     assertThat(view.at("/stepMs").asLong()).isEqualTo(1_000);
                     assertThat(view.at("/endMs").asLong() % 1_000).isZero();
@@ -302,20 +325,39 @@ class DashboardApiTest {
         assertThat(next.at("/more").asBoolean()).isFalse();
     }
 
-    private static void register(int broker) {
-        gateway.cluster()
-                .apply(
-                        new NodeRegistered(
-                                new NodeImage(
-                                        broker,
-                                        NodeRole.BROKER,
-                                        broker,
-                                        UUID.randomUUID(),
-                                        List.of(new Endpoint("KAFKA", "localhost", 9092 + broker)),
-                                        null,
-                                        false,
-                                        false,
-                                        List.of())));
+    /**
+     * Reports twice as many bytes out as in, so that the two rates are distinguishable and exact.
+     */
+    private static BrokerCountersResponse withDoubledBytesOut(BrokerCountersResponse response) {
+        BrokerCounters real = response.counters();
+        return new BrokerCountersResponse(
+                new BrokerCounters(
+                        real.stopwatchMs(),
+                        real.stamp(),
+                        real.recordsIn(),
+                        real.bytesIn(),
+                        2 * real.bytesIn(),
+                        real.directories(),
+                        real.topics(),
+                        real.partitions()));
+    }
+
+    /** Reports partition 0 with 7 records, of which broker 2 has lacked 2 for 1.5 s. */
+    private static BrokerCountersResponse withLaggingFollower(ApiMessage response) {
+        BrokerCounters real = ((BrokerCountersResponse) response).counters();
+        var leader =
+                new BrokerCounters.Replica(
+                        0, true, 0, 7, 700, List.of(new BrokerCounters.Follower(2, 2, 1_500)));
+        return new BrokerCountersResponse(
+                new BrokerCounters(
+                        real.stopwatchMs(),
+                        real.stamp(),
+                        real.recordsIn(),
+                        real.bytesIn(),
+                        real.bytesOut(),
+                        real.directories(),
+                        real.topics(),
+                        List.of(leader)));
     }
 
     private static void post(String topic) throws Exception {

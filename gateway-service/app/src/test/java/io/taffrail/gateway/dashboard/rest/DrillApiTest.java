@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.kernel.metadata.CanaryTopic;
-import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
-import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
-import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.NodeRole;
-import io.taffrail.kernel.metadata.RulesLevels;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -16,7 +11,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,10 +29,6 @@ class DrillApiTest {
     void start() {
         gateway = MemoryGateway.start(Map.of());
         client = HttpClient.newHttpClient();
-        gateway.cluster()
-                .apply(
-                        new FeatureLevelChanged(
-                                RulesLevels.FEATURE, CanaryTopic.INTERNAL_FROM_LEVEL));
     }
 
     @AfterEach
@@ -49,19 +39,7 @@ class DrillApiTest {
 
     @Test
     void theReportHasBothLeadersAndTheGap() throws Exception {
-        gateway.cluster()
-                .apply(
-                        new NodeRegistered(
-                                new NodeImage(
-                                        2,
-                                        NodeRole.BROKER,
-                                        2,
-                                        new UUID(1, 2),
-                                        List.of(),
-                                        null,
-                                        false,
-                                        false,
-                                        List.of())));
+        gateway.cluster().addBroker(2);
         gateway.cluster().addTopic(CanaryTopic.NAME, 1, List.of(1, 2));
 
         HttpResponse<String> response = drill();

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -12,9 +16,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -30,6 +36,12 @@ class TraceApiTest {
     static void start() {
         gateway = MemoryGateway.start(Map.of());
         client = HttpClient.newHttpClient();
+        gateway.cluster().addBroker(2);
+    }
+
+    @AfterEach
+    void releaseWrites() {
+        gateway.cluster().releaseWrites();
     }
 
     @AfterAll
@@ -94,8 +106,12 @@ class TraceApiTest {
 
     @Test
     void aLaggingReplicaHasNoTime() throws Exception {
-        gateway.cluster().addTopic("short", 1, List.of(1, 7));
-        gateway.brokers().stickAt(7, 0);
+        var partition = PartitionImage.created(0, List.of(1, 7), List.of(1));
+        gateway.cluster()
+                .apply(
+                        new TopicCreated(
+                                new TopicImage(
+                                        UUID.randomUUID(), "short", false, List.of(partition))));
 
         JsonNode last = lines(follow("short", "Kafka-Key", "k")).getLast();
 
@@ -107,6 +123,8 @@ class TraceApiTest {
     @Test
     void theTraceShowsWhatAnAcknowledgementWaitsFor() throws Exception {
         gateway.cluster().addTopic("held", 1);
+        // A broker reports only the logs that it has opened.
+        assertThat(gateway.cluster().endOffset(new TopicPartition("held", 0))).isZero();
         gateway.cluster().holdWrites();
         CompletableFuture<HttpResponse<java.util.stream.Stream<String>>> response =
                 client.sendAsync(request("held", "Kafka-Key", "k"), BodyHandlers.ofLines());

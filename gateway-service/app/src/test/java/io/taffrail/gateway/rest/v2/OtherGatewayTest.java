@@ -7,13 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jayway.jsonpath.JsonPath;
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.kernel.metadata.Endpoint;
-import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
-import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.NodeRole;
 import java.net.ServerSocket;
-import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,10 +27,8 @@ class OtherGatewayTest {
     static void start() {
         one = MemoryGateway.start(Map.of("taffrail.gateway.node-id", "1000"));
         two = MemoryGateway.start(Map.of("taffrail.gateway.node-id", "1001"));
-        for (MemoryGateway gateway : List.of(one, two)) {
-            register(gateway, 1000, one.port());
-            register(gateway, 1001, two.port());
-        }
+        register(two, 1000, one.port());
+        register(one, 1001, two.port());
         atOne = new ConsumerProbe(one);
         atTwo = new ConsumerProbe(two);
     }
@@ -47,19 +40,7 @@ class OtherGatewayTest {
     }
 
     private static void register(MemoryGateway at, int id, int port) {
-        at.cluster()
-                .apply(
-                        new NodeRegistered(
-                                new NodeImage(
-                                        id,
-                                        NodeRole.GATEWAY,
-                                        id,
-                                        UUID.randomUUID(),
-                                        List.of(new Endpoint("HTTP", "localhost", port)),
-                                        null,
-                                        false,
-                                        false,
-                                        List.of())));
+        at.cluster().addGateway(id, new Endpoint("HTTP", "localhost", port));
     }
 
     @Test

@@ -3,11 +3,14 @@ package io.taffrail.gateway.rest.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.protocol.wire.BrokerCompaction;
+import io.taffrail.protocol.wire.BrokerCompactionResponse;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -202,11 +205,13 @@ class AdministrationTest {
     void severalSettingsAreAlteredTogether() throws Exception {
         gateway.cluster().addTopic("altered", 1);
         String path = CLUSTER + "/topics/altered/configs";
+        assertThat(send("PUT", path + "/retention.ms", "{\"value\":\"5\"}").statusCode())
+                .isEqualTo(204);
         HttpResponse<String> response =
                 post(
                         path + ":alter",
                         """
-                        {"data":[{"name":"retention.ms","value":"5"},
+                        {"data":[{"name":"retention.bytes","value":"5"},
                                  {"name":"segment.bytes","value":"2000000","operation":"SET"},
                                  {"name":"retention.ms","operation":"DELETE"}]}\
                         """);
@@ -214,6 +219,9 @@ class AdministrationTest {
         assertThat(get(path + "/segment.bytes").body()).contains("\"value\":\"2000000\"");
         assertThat(get(path + "/retention.ms").body()).contains("\"is_default\":true");
         assertThat(get(CLUSTER + "/topics/-/configs").body()).contains("altered");
+        String twice =
+                "{\"data\":[{\"name\":\"retention.ms\",\"value\":\"5\"},{\"name\":\"retention.ms\",\"operation\":\"DELETE\"}]}";
+        assertThat(post(path + ":alter", twice).statusCode()).isEqualTo(400);
         assertThat(
                         post(path + ":alter", "{\"data\":[{\"name\":\"a\",\"operation\":\"NO\"}]}")
                                 .body())
@@ -238,6 +246,13 @@ class AdministrationTest {
     @Test
     void aCompactedPartitionReportsItsCompactionProgress() throws Exception {
         gateway.cluster().addTopic("prices", 1);
+        var log = new BrokerCompaction.Log("prices", 0, true, 5, 300, 100, 1_000, 900, null);
+        gateway.cluster()
+                .amend(
+                        BrokerCompactionResponse.class,
+                        _ ->
+                                new BrokerCompactionResponse(
+                                        new BrokerCompaction(1, 0, 3, 0, List.of(log))));
         String partition = CLUSTER + "/topics/prices/partitions/0";
         assertThat(get(partition).body()).doesNotContain("compaction");
         assertThat(

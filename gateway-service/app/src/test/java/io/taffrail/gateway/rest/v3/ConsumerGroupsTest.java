@@ -7,10 +7,6 @@ import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.GroupCalls.Heartbeat;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.metadata.Endpoint;
-import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
-import io.taffrail.kernel.metadata.NodeImage;
-import io.taffrail.kernel.metadata.NodeRole;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -22,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,7 +82,9 @@ class ConsumerGroupsTest {
                 .contains("\"state\":\"STABLE\",\"type\":\"CONSUMER\"");
         assertThat(get(GROUPS + "/listed/consumers").body())
                 .contains(
-                        "\"consumer_id\":\"m1\",\"instance_id\":null,\"client_id\":\"client-m1\"");
+                        "\"consumer_id\":\"m1\",\"instance_id\":null,\"client_id\":\""
+                                + gateway.cluster().linked().clientId()
+                                + "\"");
         assertThat(get(GROUPS + "/listed/consumers/m1").body()).contains("KafkaConsumer");
         List<Integer> partitions =
                 JsonPath.read(
@@ -168,9 +165,9 @@ class ConsumerGroupsTest {
     @Test
     void theCoordinatorIsTheNodeThatClientsSee() throws Exception {
         group("coordinated");
-        gatewayListensOn(9092);
+        gateway.cluster().moveGateway(9092);
         assertThat(coordinator()).as("one process with the broker").endsWith("/brokers/1");
-        gatewayListensOn(9093);
+        gateway.cluster().moveGateway(9093);
         assertThat(coordinator()).endsWith("/brokers/1000");
         for (String path : List.of("", "/configs", "/partition-replicas")) {
             var response = get(URI.create(coordinator()).getPath() + path);
@@ -180,22 +177,6 @@ class ConsumerGroupsTest {
 
     private static String coordinator() throws Exception {
         return JsonPath.read(get(GROUPS + "/coordinated").body(), "$.coordinator.related");
-    }
-
-    private static void gatewayListensOn(int port) {
-        gateway.cluster()
-                .apply(
-                        new NodeRegistered(
-                                new NodeImage(
-                                        1000,
-                                        NodeRole.GATEWAY,
-                                        port,
-                                        UUID.randomUUID(),
-                                        List.of(new Endpoint("KAFKA", "localhost", port)),
-                                        null,
-                                        false,
-                                        false,
-                                        List.of())));
     }
 
     @Test
@@ -228,7 +209,7 @@ class ConsumerGroupsTest {
         group("marked");
         assertThat(get(GROUPS + "/marked/lags/marked/partitions/0").body())
                 .contains("\"committed_offset\":null,\"log_start_offset\":0,\"lost_offsets\":0,");
-        gateway.groups().commit("marked", "m1", 1, Map.of(new TopicPartition("marked", 0), 1L));
+        gateway.groups().commit("marked", "m1", 2, Map.of(new TopicPartition("marked", 0), 1L));
         gateway.cluster().deleteRecordsBefore(new TopicPartition("marked", 0), 2);
         assertThat(get(GROUPS + "/marked/lags/marked/partitions/0").body())
                 .contains("\"current_offset\":1,\"log_end_offset\":3,\"lag\":1,")
@@ -238,13 +219,13 @@ class ConsumerGroupsTest {
     @Test
     void lagIsCountedInRecordsAndSeconds() throws Exception {
         group("behind");
-        gateway.groups().commit("behind", "m1", 1, Map.of(new TopicPartition("behind", 0), 2L));
+        gateway.groups().commit("behind", "m1", 2, Map.of(new TopicPartition("behind", 0), 2L));
         String summary = get(GROUPS + "/behind/lag-summary").body();
         assertThat(summary)
                 .contains("\"max_lag_topic_name\":\"behind\",\"max_lag_partition_id\":0")
                 .contains("\"max_lag\":1,")
                 .contains("\"total_lag\":1,");
-        gateway.groups().commit("behind", "m1", 1, Map.of(new TopicPartition("behind", 0), 3L));
+        gateway.groups().commit("behind", "m1", 2, Map.of(new TopicPartition("behind", 0), 3L));
         String list = get(GROUPS + "/behind/lags").body();
         List<Number> seconds = JsonPath.read(list, "$.data[*].lag_seconds");
         assertThat(seconds).allMatch(each -> each.doubleValue() == 0);

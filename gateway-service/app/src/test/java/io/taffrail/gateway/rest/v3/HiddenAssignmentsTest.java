@@ -3,7 +3,6 @@ package io.taffrail.gateway.rest.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.SecuredGateway;
-import io.taffrail.gateway.link.GroupCalls.Heartbeat;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import java.util.List;
@@ -17,15 +16,12 @@ class HiddenAssignmentsTest {
         try (SecuredGateway secured = SecuredGateway.start(Map.of())) {
             List<String> topics = List.of("orders", "payroll");
             topics.forEach(topic -> secured.gateway().cluster().addTopic(topic, 1));
-            secured.gateway()
-                    .groups()
-                    .heartbeat(new Heartbeat("shop", "one", 0, 60_000, topics, null))
-                    .join();
+            String member = secured.gateway().groups().joinClassic("shop", topics);
             secured.addUser("clerk");
             secured.allow("clerk", Operation.DESCRIBE, ResourceKind.GROUP, "shop");
             secured.allow("clerk", Operation.DESCRIBE, ResourceKind.TOPIC, "orders");
 
-            for (String resource : List.of("consumers/one/assignments", "lags")) {
+            for (String resource : List.of("consumers/" + member + "/assignments", "lags")) {
                 String path = "/v3/clusters/local/consumer-groups/shop/" + resource;
                 assertThat(secured.getAs(SecuredGateway.ROOT, path).body()).contains(topics);
                 assertThat(secured.getAs("clerk", path).body())

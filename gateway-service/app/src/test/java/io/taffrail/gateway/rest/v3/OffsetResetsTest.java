@@ -119,7 +119,10 @@ class OffsetResetsTest {
         assertThat(rejected.statusCode()).isEqualTo(409);
         assertThat(rejected.body())
                 .contains("\"error_code\":409")
-                .contains("Group active is active. Stop its 1 consumer (client-m1) and retry.");
+                .contains(
+                        "Group active is active. Stop its 1 consumer ("
+                                + gateway.cluster().linked().clientId()
+                                + ") and retry.");
         assertThat(reset("active", "?dry_run=true", "{\"to\":\"earliest\"}").statusCode())
                 .isEqualTo(409);
         assertThat(send("DELETE", "active", "").statusCode()).isEqualTo(409);
@@ -140,7 +143,10 @@ class OffsetResetsTest {
         var rejected = client.send(request, BodyHandlers.ofString());
         assertThat(rejected.headers().firstValue("Content-Type"))
                 .hasValue("application/problem+json");
-        assertThat(rejected.body()).contains("\"status\":409", "Stop its 1 consumer (client-m1)");
+        assertThat(rejected.body())
+                .contains(
+                        "\"status\":409",
+                        "Stop its 1 consumer (" + gateway.cluster().linked().clientId() + ")");
     }
 
     @Test
@@ -171,6 +177,9 @@ class OffsetResetsTest {
         assertThat(committed("forgotten")).containsOnlyKeys(partition("forgotten", 1));
         assertThat(send("DELETE", "forgotten/offsets/forgotten", "").statusCode()).isEqualTo(204);
         assertThat(committed("forgotten")).isEmpty();
+        // A group without members ends with its last offset.
+        assertThat(send("GET", "forgotten", "").statusCode()).isEqualTo(404);
+        gateway.groups().commit("forgotten", "", -1, Map.of(partition("forgotten", 1), 0L));
         assertThat(send("DELETE", "forgotten", "").statusCode()).isEqualTo(204);
         assertThat(send("GET", "forgotten", "").statusCode()).isEqualTo(404);
     }

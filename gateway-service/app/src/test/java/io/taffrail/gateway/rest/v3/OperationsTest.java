@@ -33,9 +33,12 @@ class OperationsTest {
 
     @BeforeAll
     static void start() {
-        gateway = MemoryGateway.start(Map.of());
+        gateway =
+                MemoryGateway.start(
+                        Map.of("taffrail.gateway.broker-properties.[num.partitions]", "3"));
         client = HttpClient.newHttpClient();
-        register(2, false);
+        gateway.cluster().addBroker(2);
+        gateway.cluster().holdReplication();
     }
 
     @AfterAll
@@ -112,7 +115,7 @@ class OperationsTest {
 
     @Test
     void anElectionHasAResultForEachPartition() throws Exception {
-        gateway.cluster().addTopic("led", 2);
+        gateway.cluster().addTopic("led", 2, List.of(1, 2));
         PartitionImage second = gateway.cluster().image().partition("led", 1);
         gateway.cluster()
                 .apply(
@@ -133,7 +136,8 @@ class OperationsTest {
 
         assertThat(response.statusCode()).isEqualTo(207);
         assertThat(response.body())
-                .contains("\"partition_id\":0,\"error_code\":409,\"message\":\"it leads already\"")
+                .contains(
+                        "\"partition_id\":0,\"error_code\":409,\"message\":\"partition led-0 is already led by node 1\"")
                 .contains("\"partition_id\":1,\"error_code\":200");
         assertThat(gateway.cluster().image().partition("led", 1).leader()).isEqualTo(1);
     }
@@ -161,7 +165,7 @@ class OperationsTest {
 
     @Test
     void onlyAStoppedBrokerCanBeUnregistered() throws Exception {
-        register(5, true);
+        registerFenced(5);
         assertThat(send("DELETE", CLUSTER + "/brokers/5", "").statusCode()).isEqualTo(204);
         assertThat(gateway.cluster().image().node(5)).isNull();
         assertThat(send("DELETE", CLUSTER + "/brokers/5", "").statusCode()).isEqualTo(404);
@@ -281,7 +285,7 @@ class OperationsTest {
                 .contains("\"777\"");
     }
 
-    private static void register(int id, boolean fenced) {
+    private static void registerFenced(int id) {
         gateway.cluster()
                 .apply(
                         new NodeRegistered(
@@ -292,7 +296,7 @@ class OperationsTest {
                                         UUID.randomUUID(),
                                         List.of(new Endpoint("KAFKA", "localhost", 9000 + id)),
                                         null,
-                                        fenced,
+                                        true,
                                         false,
                                         List.of())));
     }

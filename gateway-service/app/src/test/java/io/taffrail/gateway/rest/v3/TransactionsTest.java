@@ -4,22 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.ProduceAcks;
+import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionDirectory.Description;
-import io.taffrail.gateway.link.TransactionalLog;
+import io.taffrail.gateway.link.Transactions;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.message.DescribeProducersResponseData;
+import org.apache.kafka.common.message.DescribeTransactionsResponseData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,6 +47,7 @@ class TransactionsTest {
     static void start() {
         gateway = MemoryGateway.start(Map.of());
         client = HttpClient.newHttpClient();
+        backdateTransactions();
     }
 
     @AfterAll
@@ -63,35 +71,79 @@ class TransactionsTest {
     }
 
     /** Opens a transaction that its coordinator tracks, with two records. */
-    private static TopicPartition open(String id, long producer) {
-        gateway.cluster().addTopic(id, 1);
-        var partition = new TopicPartition(id, 0);
-        write(partition, producer);
-        gateway.cluster()
-                .transactionDirectory()
-                .add(
-                        new Description(
-                                id, "Ongoing", producer, 0, 60_000, 1_000, List.of(partition)));
-        return partition;
+    private static ProducerIdentity open(String id) {
+        MemoryCluster cluster = gateway.cluster();
+        cluster.addTopic(id, 1);
+        Transactions transactions = cluster.linked().transactions();
+        ProducerIdentity producer = cluster.result(() -> transactions.begin(id, 900_000));
+        var writer = new BatchWriter(Compression.NONE, 1_000);
+        writer.producer(producer.id(), producer.epoch(), 0).transactional();
+        writer.append(1_000, null, new byte[1], List.of());
+        writer.append(1_000, null, new byte[1], List.of());
+        cluster.result(
+                () -> transactions.produce(id, new TopicPartition(id, 0), writer.build(), 60_000));
+        return producer;
     }
 
-    private static void write(TopicPartition partition, long producer) {
+    private static void hang(String topic, long producer) {
+        gateway.cluster().appendInTransaction(new TopicPartition(topic, 0), producer, "one", "two");
+    }
+
+    /**
+     * Open transactions date from one second into 1970, except that of shop, whose abort names its
+     * start.
+     */
+    private static void backdateTransactions() {
         gateway.cluster()
-                .produce(
-                        partition,
-                        TransactionalLog.batch(producer, 0, "one", "two"),
-                        ProduceAcks.ALL,
-                        1_000)
-                .join();
+                .intercept(
+                        ListTransactionsRequestData.class,
+                        (request, onward) -> {
+                            request.setDurationFilter(-1);
+                            return onward.get();
+                        });
+        gateway.cluster()
+                .amend(
+                        DescribeProducersResponseData.class,
+                        response -> {
+                            response.topics().stream()
+                                    .flatMap(topic -> topic.partitions().stream())
+                                    .flatMap(partition -> partition.activeProducers().stream())
+                                    .forEach(producer -> producer.setLastTimestamp(1_000));
+                            return response;
+                        });
+        gateway.cluster()
+                .amend(
+                        DescribeTransactionsResponseData.class,
+                        response -> {
+                            response.transactionStates().stream()
+                                    .filter(each -> !each.transactionalId().equals("shop"))
+                                    .forEach(each ->
+                                            each.setTransactionStartTimeMs(
+                                                    Math.min(
+                                                            1_000, each.transactionStartTimeMs())));
+                            return response;
+                        });
     }
 
     @Test
     void anOpenTransactionIsDescribedWithItsBlockedRecordsAndAborted() throws Exception {
-        open("shop", 11);
+        open("shop");
         assertThat((List<?>) read(TRANSACTIONS + "?state=open&id=sho.", "$.data[*].state"))
                 .isEqualTo(List.of("ONGOING"));
         String path = TRANSACTIONS + "/shop";
-        assertThat((String) read(path, "$.started_at")).isEqualTo("1970-01-01T00:00:01.000Z");
+        long startMs =
+                gateway.cluster()
+                        .result(() ->
+                                gateway.cluster()
+                                        .linked()
+                                        .transactionDirectory()
+                                        .describe(List.of("shop"))
+                                        .thenApply(all -> all.get("shop")))
+                        .startMs();
+        assertThat((String) read(path, "$.started_at"))
+                .isEqualTo(
+                        "%1$tFT%1$tT.%1$tLZ"
+                                .formatted(Instant.ofEpochMilli(startMs).atOffset(ZoneOffset.UTC)));
         assertThat((Map<?, ?>) read(path, "$.partitions[0]"))
                 .isEqualTo(
                         Map.of(
@@ -101,35 +153,36 @@ class TransactionsTest {
                                 "records_held_back", 2));
 
         assertThat(ask("DELETE", path).statusCode()).isEqualTo(204);
-        assertThat((String) read(path, "$.state")).isEqualTo("COMPLETE_ABORT");
+        assertThat((String) read(path, "$.state")).isEqualTo("EMPTY");
         assertThat((List<?>) read(TRANSACTIONS + "?state=open&id=shop", "$.data")).isEmpty();
         var again = ask("DELETE", path);
         assertThat(again.statusCode()).isEqualTo(409);
-        assertThat(again.body()).contains("no open transaction", "COMPLETE_ABORT");
+        assertThat(again.body()).contains("no open transaction", "EMPTY");
     }
 
     @Test
     void aHangingTransactionIsAbortedInItsPartition() throws Exception {
-        TopicPartition partition = open("known", 21);
-        write(partition, 22);
+        int known = (int) open("known").id();
+        hang("known", 9022);
         String path = CLUSTER + "/topics/known/partitions/0/transactions";
         assertThat((List<?>) read(path, "$.data[*].is_hanging")).isEqualTo(List.of(false, true));
         assertThat((String) read(path, "$.data[0].transactional_id")).isEqualTo("known");
         assertThat((List<?>) read(CLUSTER + "/topics/known/partitions/-/transactions", "$.data"))
                 .hasSize(2);
 
-        var rejected = ask("DELETE", path + "/21");
+        var rejected = ask("DELETE", path + "/" + known);
         assertThat(rejected.statusCode()).isEqualTo(409);
         assertThat(rejected.body()).contains("its coordinator tracks it as known");
-        assertThat(ask("DELETE", path + "/22").statusCode()).isEqualTo(204);
-        assertThat((List<?>) read(path, "$.data[*].producer_id")).isEqualTo(List.of(21));
-        assertThat(ask("DELETE", path + "/22").statusCode()).isEqualTo(404);
+        assertThat(ask("DELETE", path + "/9022").statusCode()).isEqualTo(204);
+        assertThat((List<?>) read(path, "$.data[*].producer_id")).isEqualTo(List.of(known));
+        assertThat(ask("DELETE", path + "/9022").statusCode()).isEqualTo(404);
     }
 
     @Test
     void theDashboardListsOpenAndHangingTransactionsOldestFirst() throws Exception {
-        TopicPartition partition = open("shown", 31);
-        write(partition, 32);
+        open("shown");
+        hang("shown", 9032);
+        var partition = new TopicPartition("shown", 0);
         gateway.groups().commit("readers", "", -1, Map.of(partition, 0L));
         String ofTopic = "$.items[?(@.partitions[0].topic == 'shown')]";
         assertThat((List<?>) read("/ui/v1/transactions", ofTopic + ".state"))
@@ -142,9 +195,9 @@ class TransactionsTest {
 
     @Test
     void theHealthReportNamesAHangingTransactionUntilItIsAborted() throws Exception {
-        gateway.cluster().addTopic("__transaction_state", 1);
-        TopicPartition partition = open("ledger", 41);
-        write(partition, 42);
+        long known = open("ledger").id();
+        hang("ledger", 9042);
+        var partition = new TopicPartition("ledger", 0);
         gateway.groups().commit("auditors", "", -1, Map.of(partition, 0L));
 
         // Another test may have left one, and only the oldest is named.
@@ -155,11 +208,11 @@ class TransactionsTest {
                                 .contains(
                                         "hanging transaction of",
                                         "taffrail transaction list --topic")
-                                .doesNotContain("producer 41"));
+                                .doesNotContainPattern("producer " + known + "\\b"));
         assertThat((String) read("/ui/v1/overview", "$.health.level")).isNotEqualTo("ok");
 
-        ask("DELETE", CLUSTER + "/topics/ledger/partitions/0/transactions/42");
-        ask("DELETE", CLUSTER + "/topics/shown/partitions/0/transactions/32");
+        ask("DELETE", CLUSTER + "/topics/ledger/partitions/0/transactions/9042");
+        ask("DELETE", CLUSTER + "/topics/shown/partitions/0/transactions/9032");
         Awaitility.await()
                 .atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(health()).doesNotContain("hanging"));
@@ -167,8 +220,8 @@ class TransactionsTest {
 
     @Test
     void theHealthReportNamesATransactionThatCannotEnd() throws Exception {
-        gateway.cluster().addTopic("stopped", 1);
-        TopicImage topic = gateway.cluster().image().topic("stopped");
+        ProducerIdentity producer = open("late");
+        TopicImage topic = gateway.cluster().image().topic("late");
         gateway.cluster()
                 .apply(
                         new PartitionChanged(
@@ -176,17 +229,15 @@ class TransactionsTest {
                                 topic.partition(0)
                                         .withLeader(PartitionImage.NO_LEADER, List.of(), List.of()),
                                 ChangeReason.COORDINATOR_CHANGED));
-        List<TopicPartition> missing = List.of(new TopicPartition("stopped", 0));
-        var directory = gateway.cluster().transactionDirectory();
-        directory.add(new Description("late", "PrepareAbort", 51, 0, 60_000, 1_000, missing));
+        var _ = gateway.cluster().linked().transactions().end("late", producer, false);
         try {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(20))
                     .untilAsserted(() ->
                             assertThat(health())
-                                    .contains("transaction of late cannot end while stopped-0"));
+                                    .contains("transaction of late cannot end while late-0"));
         } finally {
-            gateway.cluster().deleteTopic("stopped").join();
+            gateway.cluster().deleteTopic("late").join();
         }
     }
 

@@ -4,7 +4,9 @@ import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TopicPartition;
@@ -33,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  * requests are spread over a few connections by partition, which preserves their order within a
  * partition.
  */
-public final class WirePartitions
-        implements PartitionWriter, ConditionalWriter, PartitionReader, RecordDeletion {
+public final class WirePartitions implements PartitionWriter, ConditionalWriter, PartitionReader {
 
     private static final int PRODUCE_LANES = 4;
     static final int READ_LANE = PRODUCE_LANES;
@@ -56,7 +57,7 @@ public final class WirePartitions
     private final Leaders leaders;
     private final NodeRequests requests;
     private final WireOffsets manyOffsets;
-    private final WireDeletions deletions;
+
     private final WireConditions conditions;
     private final WireFetches fetches;
 
@@ -65,7 +66,7 @@ public final class WirePartitions
         this.requests = requests;
         this.leaders = new Leaders(requests::image);
         this.manyOffsets = new WireOffsets(client, leaders);
-        this.deletions = new WireDeletions(requests, leaders);
+
         this.conditions = new WireConditions(client, leaders);
         this.fetches = new WireFetches(client, leaders, FIRST_FETCH_LANE, clock);
     }
@@ -184,12 +185,6 @@ public final class WirePartitions
     public CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
         return manyOffsets.query(partitions, timestampMs, isolation);
-    }
-
-    @Override
-    public CompletableFuture<Map<TopicPartition, CallResult<Long>>> deleteBefore(
-            Map<TopicPartition, Long> firstKept) {
-        return deletions.deleteBefore(firstKept);
     }
 
     /** Returns a client that deletes records through the given sender, such as a user's. */

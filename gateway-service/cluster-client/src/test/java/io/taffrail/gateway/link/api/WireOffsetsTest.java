@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
@@ -16,24 +23,38 @@ import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WireOffsetsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
-    private final MemoryCluster cluster = new MemoryCluster();
-
-    @BeforeEach
-    void addTopic() {
-        cluster.addTopic("orders", 1);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
+    private static final MetadataImage IMAGE =
+            MetadataImage.EMPTY
+                    .evolve(
+                            new MetadataEvent.NodeRegistered(
+                                    new NodeImage(
+                                            1,
+                                            NodeRole.BROKER,
+                                            1,
+                                            new UUID(0, 1),
+                                            List.of(
+                                                    new Endpoint(
+                                                            Endpoint.KAFKA, "localhost", 9092)),
+                                            null,
+                                            false,
+                                            false,
+                                            List.of())),
+                            1)
+                    .evolve(
+                            new MetadataEvent.TopicCreated(
+                                    new TopicImage(
+                                            new UUID(0, 2),
+                                            "orders",
+                                            false,
+                                            List.of(
+                                                    PartitionImage.created(
+                                                            0, List.of(1), List.of(1))))),
+                            2);
 
     @Test
     void aRecordWrittenRightAfterATimeLookupIsNotSkipped() {
@@ -69,7 +90,7 @@ class WireOffsetsTest {
                     return CompletableFuture.completedFuture(
                             new ListOffsetsResponseData().setTopics(List.of(topic)));
                 };
-        return new WireOffsets(sender, new Leaders(cluster::image))
+        return new WireOffsets(sender, new Leaders(() -> IMAGE))
                 .query(List.of(ORDERS), 1_000, Isolation.UNCOMMITTED)
                 .join()
                 .get(ORDERS);

@@ -2,6 +2,8 @@ package io.taffrail.gateway.link;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Lets tasks through while it is open, and queues them while it is closed. */
 final class Gate {
@@ -13,12 +15,18 @@ final class Gate {
         isClosed = true;
     }
 
-    /** Queues the task if the gate is closed. Otherwise returns false, and the caller runs it. */
-    synchronized boolean holds(Runnable passage) {
-        if (isClosed) {
-            held.add(passage);
+    /** Starts the call now, or when the gate opens. */
+    <T> CompletableFuture<T> pass(Supplier<CompletableFuture<T>> call) {
+        var opened = new CompletableFuture<Void>();
+        CompletableFuture<T> result = opened.thenCompose(_ -> call.get());
+        synchronized (this) {
+            if (isClosed) {
+                held.add(() -> opened.complete(null));
+                return result;
+            }
         }
-        return isClosed;
+        opened.complete(null);
+        return result;
     }
 
     synchronized int heldCount() {

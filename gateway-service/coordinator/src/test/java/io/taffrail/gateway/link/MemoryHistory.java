@@ -5,11 +5,10 @@ import io.taffrail.protocol.wire.HistoryQuery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** An in-memory history that the test appends to. */
-public final class MemoryHistory implements ClusterHistory {
+/** Stands in for the controller's history database. The test appends the events. */
+public final class MemoryHistory {
 
     private final List<HistoryLine> lines = new ArrayList<>();
 
@@ -35,17 +34,14 @@ public final class MemoryHistory implements ClusterHistory {
                         after));
     }
 
-    @Override
-    public synchronized CompletableFuture<CallResult<List<HistoryLine>>> lines(HistoryQuery query) {
-        return CompletableFuture.completedFuture(
-                CallResult.of(
-                        lines.reversed().stream()
-                                .filter(line -> fits(line, query))
-                                .limit(query.limit())
-                                .toList()));
+    synchronized List<HistoryLine> lines(HistoryQuery query) {
+        return lines.reversed().stream()
+                .filter(line -> matches(line, query))
+                .limit(query.limit())
+                .toList();
     }
 
-    private static boolean fits(HistoryLine line, HistoryQuery query) {
+    private static boolean matches(HistoryLine line, HistoryQuery query) {
         String kinds = query.kind();
         String text = query.text();
         return line.id() < query.beforeId()

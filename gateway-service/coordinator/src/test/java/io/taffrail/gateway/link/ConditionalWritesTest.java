@@ -13,11 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * The in-memory cluster must check conditions as a real leader does, because other tests rely on
- * it.
- */
-class MemoryConditionsTest {
+class ConditionalWritesTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("facts", 0);
 
