@@ -27,7 +27,19 @@ spec:
             - name: backup
               image: {{ include "taffrail.image" (list . "gateway") }}
               imagePullPolicy: {{ .Values.image.pullPolicy }}
-              command: [bash, -c, 'printenv CLIENT_PROPERTIES >/tmp/client.properties && exec taffrail --command-config /tmp/client.properties "$@"', taffrail]
+              command:
+                - bash
+                - -c
+                # Credentials are escaped for the JAAS syntax, and then for the properties file.
+                - |
+                  escaped() { printenv "$1" | sed 's/[\\"]/\\&/g; s/\\/&&/g'; }
+                  printenv CLIENT_PROPERTIES >/tmp/client.properties
+{{- if $authenticates }}
+                  printf 'sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="%s";\n' \
+                    "`escaped BACKUP_USER`" "`escaped BACKUP_PASSWORD`" >>/tmp/client.properties
+{{- end }}
+                  exec taffrail --command-config /tmp/client.properties "$@"
+                - taffrail
               args: {{- concat (list "backup" "create" $target "--keep" $backup.keep) $backup.options | toYaml | nindent 16 }}
 {{- with $backup.secretName }}
               envFrom:
@@ -49,7 +61,6 @@ spec:
 {{- if $authenticates }}
                     security.protocol=SASL_SSL
                     sasl.mechanism=SCRAM-SHA-512
-                    sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="$(BACKUP_USER)" password="$(BACKUP_PASSWORD)";
                     ssl.truststore.type=PEM
                     ssl.truststore.location=/etc/taffrail/tls/ca.crt
 {{- end }}

@@ -109,19 +109,25 @@ public final class Backup {
      * @param isFull whether to upload everything again, instead of continuing an earlier backup
      */
     public Manifest create(boolean isFull) {
-        MetadataImage first = router.metadata().image();
-        Manifest manifest;
+        MetadataImage first = connect();
+        Manifest manifest = copy(first, isFull);
+        record(router, first, startedMs);
+        return manifest;
+    }
+
+    /** Runs an attempt. If no backup has ever worked, its failure makes backups overdue. */
+    public static void recordingFailure(Connections connections, Run run, Runnable attempt) {
+        var router = new Router(connections, run);
+        MetadataImage before = router.metadata().image();
         try {
-            manifest = copy(connect(), isFull);
-        } catch (BackupException e) {
-            // Otherwise no alert would fire for backups that have never worked.
-            if (BackupConfigs.lastMs(first) < 0) {
-                record(first, 0);
+            attempt.run();
+        } catch (RuntimeException e) {
+            if (BackupConfigs.lastMs(before) < 0
+                    && BackupConfigs.lastMs(router.metadata().image()) < 0) {
+                record(router, before, 0);
             }
             throw e;
         }
-        record(first, startedMs);
-        return manifest;
     }
 
     private MetadataImage connect() {
@@ -131,7 +137,7 @@ public final class Backup {
         return image;
     }
 
-    private void record(MetadataImage image, long lastMs) {
+    private static void record(Router router, MetadataImage image, long lastMs) {
         if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.BACKUPS) {
             new Administration(router)
                     .configure(
@@ -433,6 +439,7 @@ public final class Backup {
                         scanned.startOffset(),
                         scanned.endOffset(),
                         scanned.lastEpoch(),
+                        scanned.lastCrc(),
                         writer.finish(scanned.startOffset())));
         long retainedMs =
                 EffectiveConfigs.ofCluster(router.image())

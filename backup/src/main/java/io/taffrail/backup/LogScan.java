@@ -31,6 +31,7 @@ final class LogScan {
     private long position;
     private long endOffset;
     private int lastEpoch;
+    private int lastCrc;
 
     /** The epoch of the leader that sent the first of the sink's batches. */
     private int sourceEpoch;
@@ -50,7 +51,8 @@ final class LogScan {
     /**
      * @param compactedForMs how long the scan took if it read compacted batches, otherwise -1
      */
-    record Result(long startOffset, long endOffset, int lastEpoch, long compactedForMs) {}
+    record Result(
+            long startOffset, long endOffset, int lastEpoch, int lastCrc, long compactedForMs) {}
 
     /**
      * @param earlier what the sink already has
@@ -62,6 +64,7 @@ final class LogScan {
         this.sink = sink;
         this.position = earlier.endOffset();
         this.lastEpoch = earlier.lastEpoch();
+        this.lastCrc = earlier.lastCrc();
         this.sourceEpoch = earlier.ranges().isEmpty() ? NOTHING_COPIED : COPIED_EARLIER;
     }
 
@@ -70,6 +73,9 @@ final class LogScan {
         endOffset = highWatermark;
         beganMs = run.stopwatchMs();
         long advancedMs = beganMs;
+        if (position > 0) {
+            restartUnlessLastBatchMatches();
+        }
         int restarts = 0;
         while (true) {
             int bytesMax =
@@ -85,6 +91,7 @@ final class LogScan {
                         fetched.startOffset(),
                         position,
                         lastEpoch,
+                        lastCrc,
                         isCompacted ? run.stopwatchMs() - beganMs : -1);
             }
             if (position != before) {
@@ -92,6 +99,17 @@ final class LogScan {
             } else {
                 awaitTransaction(run.stopwatchMs() - advancedMs);
             }
+        }
+    }
+
+    /** A cluster that returned to a copy of its data reuses leader epochs for other records. */
+    private void restartUnlessLastBatchMatches() {
+        Logs.Fetched fetched = logs.fetch(partition, position - 1, -1, 1);
+        ByteBuffer last = CommittedBatches.of(fetched.batches(), fetched.aborted());
+        if (!header.wrapIfComplete(last, last.position())
+                || header.nextOffset() != position
+                || header.crc() != lastCrc) {
+            restart(fetched.startOffset(), 0);
         }
     }
 
@@ -123,6 +141,7 @@ final class LogScan {
             }
             position = header.nextOffset();
             lastEpoch = header.partitionLeaderEpoch();
+            lastCrc = header.crc();
         }
         run.onCopied(position - from, at - batches.position());
         return true;

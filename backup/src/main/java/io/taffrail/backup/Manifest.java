@@ -68,10 +68,12 @@ public record Manifest(
      * The committed records between two offsets.
      *
      * @param lastEpoch the leader epoch of the batch before the end offset, or -1
+     * @param lastCrc the checksum of that batch
      */
-    public record Partition(long startOffset, long endOffset, int lastEpoch, List<Range> ranges) {
+    public record Partition(
+            long startOffset, long endOffset, int lastEpoch, int lastCrc, List<Range> ranges) {
 
-        static final Partition EMPTY = new Partition(0, 0, -1, List.of());
+        static final Partition EMPTY = new Partition(0, 0, -1, 0, List.of());
 
         /** The part of a log that ends with the last of these ranges. */
         static Partition endingWith(long startOffset, List<Range> ranges) {
@@ -81,6 +83,7 @@ public record Manifest(
                             startOffset,
                             ranges.getLast().endOffset,
                             ranges.getLast().lastEpoch,
+                            ranges.getLast().lastCrc,
                             List.copyOf(ranges));
         }
     }
@@ -91,7 +94,13 @@ public record Manifest(
      * @param oldestMs the lowest of the batches' maximum timestamps
      */
     public record Range(
-            String object, long endOffset, int lastEpoch, long oldestMs, int bytes, int crc32c) {}
+            String object,
+            long endOffset,
+            int lastEpoch,
+            int lastCrc,
+            long oldestMs,
+            int bytes,
+            int crc32c) {}
 
     public record GroupOffset(
             String group, UUID topicId, int partition, long offset, String metadata) {}

@@ -23,6 +23,7 @@ final class RangeWriter implements LogScan.Sink {
     private long baseOffset;
     private long endOffset;
     private int lastEpoch;
+    private int lastCrc;
     private long oldestMs;
 
     /**
@@ -64,6 +65,7 @@ final class RangeWriter implements LogScan.Sink {
         size += bytes;
         endOffset = header.nextOffset();
         lastEpoch = header.partitionLeaderEpoch();
+        lastCrc = header.crc();
         oldestMs = header.maxTimestamp() < 0 ? oldestMs : Math.min(oldestMs, header.maxTimestamp());
     }
 
@@ -88,7 +90,7 @@ final class RangeWriter implements LogScan.Sink {
         // After a restart, the same offsets can have other bytes.
         String key = "%s-%d-%d-%08x".formatted(prefix, baseOffset, endOffset, checksum);
         repository.put(key, buffer, size);
-        ranges.add(new Range(key, endOffset, lastEpoch, oldestMs, size, checksum));
+        ranges.add(new Range(key, endOffset, lastEpoch, lastCrc, oldestMs, size, checksum));
         size = 0;
         onChange.accept(ranges);
     }

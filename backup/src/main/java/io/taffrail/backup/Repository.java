@@ -186,7 +186,7 @@ public final class Repository {
         String problem = problem(range, bytes);
         if (problem != null) {
             throw new BackupException(
-                    "%s in %s. Restore another backup, or leave out the topic with --exclude.",
+                    "%s in %s. Leave out its topic with --exclude, or discard the unfinished topics and restore another backup.",
                     problem, url());
         }
         return ByteBuffer.wrap(Objects.requireNonNull(bytes));

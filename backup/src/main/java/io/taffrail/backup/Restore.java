@@ -61,7 +61,7 @@ public final class Restore {
         var plan = new RestorePlan(backup, source, options, router.metadata(), run.nowMs());
         List<String> damaged =
                 repository.missingObjects(
-                        plan.topics().stream().map(RestoredTopic::source).toList());
+                        plan.unfinished().stream().map(RestoredTopic::source).toList());
         if (!damaged.isEmpty()) {
             throw new BackupException(
                     "Backup %s has %d missing or truncated objects. Restore another backup, or leave out their topics with --exclude.%n  %s",
@@ -69,18 +69,14 @@ public final class Restore {
                     damaged.size(),
                     damaged.stream().limit(OBJECTS_LISTED_MAX).collect(Collectors.joining("\n  ")));
         }
-        run.forEach(plan.topics(), topic -> create(topic, true));
+        run.forEach(plan.unfinished(), topic -> create(topic, true));
         return plan;
     }
 
     /** Returns the time at which retention resumes. */
     public long apply(RestorePlan plan) {
-        List<RestoredTopic> open =
-                plan.topics().stream().filter(topic -> !topic.isFinished()).toList();
-        // Once a topic is finished, clients may have moved on, so nothing else is written again.
-        if (open.size() == plan.topics().size()) {
-            write(plan);
-        }
+        List<RestoredTopic> open = plan.unfinished();
+        write(plan, open);
         long untilMs = run.nowMs() + plan.options().retentionPauseMs();
         run.progress().begin("opening topics", open.size());
         // Keys and schemas must be known when the first record arrives.
@@ -93,13 +89,13 @@ public final class Restore {
         return untilMs;
     }
 
-    private void write(RestorePlan plan) {
+    private void write(RestorePlan plan, List<RestoredTopic> topics) {
         if (!plan.clusterSettings().isEmpty()) {
             administration.configure(ConfigResource.ALL_BROKERS, plan.clusterSettings(), Set.of());
         }
-        run.progress().begin("creating topics", plan.topics().size());
+        run.progress().begin("creating topics", topics.size());
         run.forEach(
-                plan.topics(),
+                topics,
                 topic -> {
                     create(topic, false);
                     run.progress().advance(1, 0);
@@ -107,9 +103,9 @@ public final class Restore {
         MetadataImage image = router.metadata().image();
         Map<UUID, TopicImage> targets = new HashMap<>();
         List<Copy> copies = new ArrayList<>();
-        for (RestoredTopic topic : plan.topics()) {
+        for (RestoredTopic topic : topics) {
             TopicImage target = image.topic(topic.name());
-            if (target == null || !plan.isOurs(image, topic)) {
+            if (target == null || !plan.isOurs(image, topic.source(), topic.name())) {
                 throw new BackupException(
                         "A client has created or deleted topic %s. Stop the clients, delete that topic, and run the command again.",
                         topic.name());
@@ -125,9 +121,7 @@ public final class Restore {
         run.progress()
                 .begin(
                         "restoring records",
-                        plan.topics().stream()
-                                .mapToLong(topic -> topic.source().sizeBytes())
-                                .sum());
+                        topics.stream().mapToLong(topic -> topic.source().sizeBytes()).sum());
         run.forEach(copies, this::write);
         if (plan.options().restoresPositions()) {
             commitOffsets(plan, targets);

@@ -91,16 +91,20 @@ public final class RestorePlan {
             Metadata target,
             long nowMs) {
         this.backup = backup;
-        this.source = source;
         this.options = options;
         this.target = target;
+        // Topics are finished last. Since then, operators may have changed the restored metadata.
+        this.source =
+                backup.topics().stream().anyMatch(topic -> isFinished(topic, topic.name()))
+                        ? MetadataImage.EMPTY
+                        : source;
         short level = target.image().featureLevel(RulesLevels.FEATURE);
         if (level < RulesLevels.BACKUPS) {
             throw new BackupException(
                     "A restore requires %s level %d, but the cluster is at level %d. Run `taffrail cluster finalize-upgrade`.",
                     RulesLevels.FEATURE, RulesLevels.BACKUPS, level);
         }
-        clusterSettings.putAll(source.configs(ConfigResource.ALL_BROKERS));
+        clusterSettings.putAll(this.source.configs(ConfigResource.ALL_BROKERS));
         clusterSettings
                 .keySet()
                 .removeIf(name ->
@@ -126,6 +130,10 @@ public final class RestorePlan {
 
     public List<RestoredTopic> topics() {
         return topics;
+    }
+
+    List<RestoredTopic> unfinished() {
+        return topics.stream().filter(topic -> !topic.isFinished()).toList();
     }
 
     /** What the operator must know, as sentences. */
@@ -191,14 +199,18 @@ public final class RestorePlan {
         }
         settings.put(BackupConfigs.RESTORED_FROM, origin(topic));
         settings.put(BackupConfigs.IN_PROGRESS, "true");
-        Map<String, String> existing = target.image().configs(ConfigResource.topic(name));
         return new RestoredTopic(
-                topic,
-                name,
-                replicas,
-                settings,
-                isExpiring,
-                !existing.isEmpty() && !existing.containsKey(BackupConfigs.IN_PROGRESS));
+                topic, name, replicas, settings, isExpiring, isFinished(topic, name));
+    }
+
+    private boolean isFinished(Topic topic, String name) {
+        return isOurs(target.image(), topic, name) && !isInProgress(name);
+    }
+
+    private boolean isInProgress(String name) {
+        return target.image()
+                .configs(ConfigResource.topic(name))
+                .containsKey(BackupConfigs.IN_PROGRESS);
     }
 
     private String origin(Topic topic) {
@@ -310,9 +322,18 @@ public final class RestorePlan {
                     ? options.isWholeCluster()
                             && !OF_EVERY_CLUSTER.contains(existing.name())
                             && !options.excluded().contains(existing.name())
-                    : !isOurs(target.image(), planned)) {
+                    : !isOurs(target.image(), planned.source(), planned.name())) {
                 others.add(existing.name());
             }
+        }
+        List<String> abandoned = others.stream().filter(this::isInProgress).toList();
+        if (!abandoned.isEmpty()) {
+            throw new BackupException(
+                    "Another restore has not finished the topics %s. Run its command again, or %s.",
+                    listed(abandoned),
+                    abandoned.stream().anyMatch(StateTopics::contains)
+                            ? "restore into a new cluster"
+                            : "delete them");
         }
         if (!others.isEmpty()) {
             throw options.isWholeCluster()
@@ -325,11 +346,12 @@ public final class RestorePlan {
         }
     }
 
-    boolean isOurs(MetadataImage image, RestoredTopic topic) {
-        return origin(topic.source())
-                .equals(
-                        image.configs(ConfigResource.topic(topic.name()))
-                                .get(BackupConfigs.RESTORED_FROM));
+    /** Whether the same kind of restore created the topic of that name from this source. */
+    boolean isOurs(MetadataImage image, Topic topic, String name) {
+        Map<String, String> settings = image.configs(ConfigResource.topic(name));
+        return origin(topic).equals(settings.get(BackupConfigs.RESTORED_FROM))
+                && settings.containsKey(BackupConfigs.ORIGINAL_TOPIC_ID)
+                        == options.isWholeCluster();
     }
 
     private void noteAccess() {
@@ -375,8 +397,10 @@ public final class RestorePlan {
                         target.image().access().webhooks().keySet().stream()
                                 .filter(id ->
                                         topics.stream()
-                                                .anyMatch(
-                                                        topic -> topic.name().equals(id.topic()))))
+                                                .anyMatch(topic ->
+                                                        !topic.isFinished()
+                                                                && topic.name()
+                                                                        .equals(id.topic()))))
                 .distinct();
     }
 

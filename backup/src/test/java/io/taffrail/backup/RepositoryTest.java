@@ -49,6 +49,7 @@ class RepositoryTest {
                 1,
                 0,
                 0,
+                0,
                 bytes.length,
                 Repository.checksum(bytes, bytes.length));
     }
@@ -137,8 +138,8 @@ class RepositoryTest {
         String json =
                 """
                 {"version":1,"id":"i","cluster_id":"c","started_ms":1,"written_ms":2,"topic_defaults":{},
-                 "topics":[{"id":"00000000-0000-0000-0000-000000000001","name":"t","replicas":3,"settings":{},"partitions":[{"start_offset":4,"end_offset":9,"last_epoch":2,
-                   "ranges":[{"object":"o","end_offset":8,"last_epoch":1,"oldest_ms":5,"bytes":70,"crc32c":-6}]}]}],
+                 "topics":[{"id":"00000000-0000-0000-0000-000000000001","name":"t","replicas":3,"settings":{},"partitions":[{"start_offset":4,"end_offset":9,"last_epoch":2,"last_crc":3,
+                   "ranges":[{"object":"o","end_offset":8,"last_epoch":1,"last_crc":4,"oldest_ms":5,"bytes":70,"crc32c":-6}]}]}],
                  "offsets":[{"group":"g","topic_id":"00000000-0000-0000-0000-000000000001","partition":0,"offset":7,"metadata":""}],
                  "queues":[{"group":"q","topic_id":"00000000-0000-0000-0000-000000000001","partition":-1,"state":"AAAAAQ=="}],
                  "encrypted":false,"metadata":"","warnings":[]}\
@@ -148,7 +149,8 @@ class RepositoryTest {
 
         assertThat(read.topics().getFirst().partitions())
                 .containsExactly(
-                        new Manifest.Partition(4, 9, 2, List.of(new Range("o", 8, 1, 5, 70, -6))));
+                        new Manifest.Partition(
+                                4, 9, 2, 3, List.of(new Range("o", 8, 1, 4, 5, 70, -6))));
         assertThat(read.offsets())
                 .containsExactly(new Manifest.GroupOffset("g", new UUID(0, 1), 0, 7, ""));
         assertThat(read.queues().getFirst().state()).containsExactly(0, 0, 0, 1);

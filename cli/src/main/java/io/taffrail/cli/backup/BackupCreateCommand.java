@@ -67,38 +67,40 @@ final class BackupCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Secrets secrets = options.secrets();
         long keepMs = keep == null ? -1 : Times.durationMs(keep);
         long everyMs = every == null ? -1 : Times.durationMs(every);
         if (everyMs >= 0 && everyMs < 1_000) {
             throw new CommandFailure("--every " + every + " is too short. Use at least 1s.");
         }
-        try (ObjectStore store = options.open(target)) {
-            while (true) {
-                Run run = limits.newRun();
-                long nextMs = run.stopwatchMs() + everyMs;
-                try {
-                    runOnce(store, secrets, run, keepMs);
-                } catch (BackupException e) {
-                    if (everyMs < 0 || isDryRun) {
-                        throw e;
-                    }
-                    System.err.println("taffrail: " + e.getMessage());
-                    nextMs = run.stopwatchMs() + Math.min(everyMs, RETRY_MS);
-                }
-                if (everyMs < 0 || isDryRun) {
+        while (true) {
+            Run run = limits.newRun();
+            long nextMs = run.stopwatchMs() + everyMs;
+            try (Connections connections = new SocketConnections(on.properties())) {
+                if (isDryRun) {
+                    runOnce(connections, run, keepMs);
                     return 0;
                 }
-                while (run.stopwatchMs() < nextMs) {
-                    run.sleep(Math.min(1_000, nextMs - run.stopwatchMs()));
+                Backup.recordingFailure(connections, run, () -> runOnce(connections, run, keepMs));
+            } catch (BackupException e) {
+                if (everyMs < 0 || isDryRun) {
+                    throw e;
                 }
+                System.err.println("taffrail: " + e.getMessage());
+                nextMs = run.stopwatchMs() + Math.min(everyMs, RETRY_MS);
+            }
+            if (everyMs < 0) {
+                return 0;
+            }
+            while (run.stopwatchMs() < nextMs) {
+                run.sleep(Math.min(1_000, nextMs - run.stopwatchMs()));
             }
         }
     }
 
-    private void runOnce(ObjectStore store, Secrets secrets, Run run, long keepMs) {
-        var repository = new Repository(store, run);
-        try (Connections connections = new SocketConnections(on.properties())) {
+    private void runOnce(Connections connections, Run run, long keepMs) {
+        Secrets secrets = options.secrets();
+        try (ObjectStore store = options.open(target)) {
+            var repository = new Repository(store, run);
             var backup = new Backup(connections, repository, secrets, run);
             if (isDryRun) {
                 show(backup.plan(isFull));

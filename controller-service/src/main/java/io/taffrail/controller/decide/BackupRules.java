@@ -10,6 +10,7 @@ import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -20,6 +21,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Imports metadata from a backup, and keeps its settings out of clusters that cannot read them. */
@@ -48,6 +50,22 @@ final class BackupRules {
             }
         }
         return AccountRules.revokingDerivedKeys(image, new Decision<>(events, new Accepted()));
+    }
+
+    /**
+     * A topic that is being restored drops transaction markers, so it must never have had a
+     * producer.
+     */
+    static Optional<Rejection> reopeningRejection(
+            Map<String, String> before, Map<String, String> after) {
+        String value = after.get(BackupConfigs.IN_PROGRESS);
+        return value == null || value.equals(before.get(BackupConfigs.IN_PROGRESS))
+                ? Optional.empty()
+                : Optional.of(
+                        new Rejection(
+                                ErrorCode.INVALID_CONFIG,
+                                BackupConfigs.IN_PROGRESS
+                                        + " cannot be set on an existing topic: `taffrail restore` sets it when it creates one"));
     }
 
     static boolean setsBackupSetting(ControllerCommand command) {

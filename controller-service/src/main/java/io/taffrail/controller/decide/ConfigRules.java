@@ -57,7 +57,8 @@ final class ConfigRules {
         }
         Optional<Rejection> error =
                 LevelGatedSettings.checkLevel(image, after)
-                        .or(() -> RebalanceRules.memberRemovalRejection(before, after));
+                        .or(() -> RebalanceRules.memberRemovalRejection(before, after))
+                        .or(() -> BackupRules.reopeningRejection(before, after));
         if (error.isPresent()) {
             return Decision.unchanged(new Rejected(error.get()));
         }

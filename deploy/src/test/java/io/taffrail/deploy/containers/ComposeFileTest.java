@@ -33,6 +33,7 @@ class ComposeFileTest {
     void theClusterHasEightNodesAndAllOtherServicesAreOptIn() {
         assertThat(services.keySet())
                 .containsExactly(
+                        "backup",
                         "broker-1",
                         "broker-2",
                         "broker-3",
@@ -46,7 +47,8 @@ class ComposeFileTest {
                         "prometheus");
         services.forEach((name, service) -> {
             boolean isWatching = name.equals("grafana") || name.equals("prometheus");
-            List<String> requested = name.equals("connect") ? List.of("connect") : null;
+            List<String> requested =
+                    name.equals("connect") || name.equals("backup") ? List.of(name) : null;
             assertThat(service.get("profiles"))
                     .as(name)
                     .isEqualTo(isWatching ? List.of("observability") : requested);
@@ -64,8 +66,8 @@ class ComposeFileTest {
 
         assertThat(secured.keySet())
                 .containsAll(nodes)
-                .contains("certificates", "prometheus", "connect")
-                .hasSize(nodes.size() + 3);
+                .contains("certificates", "prometheus", "connect", "backup")
+                .hasSize(nodes.size() + 4);
         for (String node : nodes) {
             var environment = (Map<String, Object>) secured.get(node).get("environment");
             assertThat(environment)

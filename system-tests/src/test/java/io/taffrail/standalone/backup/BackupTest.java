@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -153,11 +154,25 @@ class BackupTest {
     void aBackupNeedsASuperUserAndAKeyAndItsFailureIsReported() throws Exception {
         assertThat(site.runAs("alice", command("backup create", "--key-file", key)).output())
                 .contains("User:alice is not authorized", "super.users");
-        assertThat(site.runAs(ADMIN, command("backup create")).output()).contains("--key-file");
+        assertThat(
+                        site.runAs(ADMIN, command("backup create", "--key-file", key + ".missing"))
+                                .output())
+                .contains("key.missing");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() ->
                         assertThat(site.runAs(ADMIN, "cluster", "health").output())
                                 .contains("the backup is overdue"));
+        assertThat(site.runAs(ADMIN, command("backup create")).output()).contains("--key-file");
+        assertThat(
+                        site.runAs(
+                                        ADMIN,
+                                        "topic",
+                                        "alter",
+                                        "orders",
+                                        "-c",
+                                        "restore.in.progress=true")
+                                .output())
+                .contains("cannot be set on an existing topic");
     }
 
     @Test
@@ -295,5 +310,37 @@ class BackupTest {
         assertThat(site.run("topic", "describe", "old")).contains("retention.ms=-1");
         assertThat(site.read(ADMIN, "old")).containsExactly("0 ancient");
         assertThat(site.run(command("restore", "--key-file", key))).contains("nothing to do");
+    }
+
+    @Test
+    @Order(5)
+    void aRepeatedRestoreWritesWhatIsMissingAndKeepsLaterChanges() throws Exception {
+        site.run("topic", "delete", "orders");
+        site.run("quota", "set", "--user", "alice", "producer_byte_rate=2000");
+
+        site.run(command("restore", "--key-file", key));
+
+        assertThat(site.read(ADMIN, "orders")).isEqualTo(orders);
+        assertThat(committed()).isEqualTo(Map.of(ORDERS, new OffsetAndMetadata(2, "note")));
+        assertThat(site.run("quota", "list")).contains("2000");
+    }
+
+    @Test
+    @Order(6)
+    void aBackupNoticesThatTheClusterReturnedToACopyOfItsData() throws Exception {
+        site.close();
+        FileSystemUtils.copyRecursively(
+                directory.resolve("original"), directory.resolve("snapshot"));
+        site = new SecuredSite(directory.resolve("original"), Map.of());
+        site.call("POST", "/topics/old/records", "'lost'");
+        site.run(command("backup create", "--key-file", key));
+        site.close();
+        site = new SecuredSite(directory.resolve("snapshot"), Map.of());
+        site.call("POST", "/topics/old/records", "'kept'");
+
+        site.run(command("backup create", "--key-file", key));
+        site.run(command("restore", "--topic", "old", "--as", "again"));
+
+        assertThat(site.read(ADMIN, "again")).last().asString().contains("kept");
     }
 }

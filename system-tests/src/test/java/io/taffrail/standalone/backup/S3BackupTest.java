@@ -37,7 +37,7 @@ class S3BackupTest extends BackupTest {
     }
 
     @Test
-    @Order(5)
+    @Order(7)
     void aBackupDuringFaultsHasEveryAcknowledgedRecord() {
         FaultRunTest.run(
                 directory.resolve("faults"),
