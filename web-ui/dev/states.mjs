@@ -12,7 +12,8 @@ const OFFER_MS = 2_000;
 
 /** @param spare the server that starts and stops one more broker */
 export function stateChecks({ page, url, spare, entries, api, tools: { created, newName, show, state, confirm, announcement, waitMs } }) {
-  const dialog = page.getByRole("dialog");
+  // Not a dialog that shows a result, such as a new secret.
+  const dialog = page.getByRole("dialog").filter({ has: page.locator("[data-action]") });
   const titles = Object.values(DESTRUCTIVE).flat();
   const words = async () => (await page.locator("main").innerText()).replace(/\s+/g, " ");
 
