@@ -44,3 +44,19 @@ jobs:
         with:
           name: test-reports
           path: "**/target/surefire-reports"
+
+  # Builds the archive on the other platforms, and starts a node from it.
+  smoke:
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04-arm, macos-15]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - uses: actions/setup-node@v4
+        with: {node-version: 22}
+      - run: deploy/release packages smoke
