@@ -56,11 +56,16 @@ async function capture(page) {
     await pause(500);
     await target.screenshot({ path: join(tree, "docs", "images", `${name}.png`) });
   };
-  await page.goto(`${url}/ui/`);
-  for (let second = 0; second < TRAFFIC_S; second += 1) {
-    // The traffic continues during the screenshot, so that it shows rates.
-    await Promise.all([work(second), second === TRAFFIC_S - 1 ? save("dashboard") : pause(1_000)]);
-  }
+  let isSaved = false;
+  // The traffic continues during the screenshot, so that it shows rates.
+  const traffic = async (second) => isSaved || Promise.all([work(second), pause(1_000)]).then(() => traffic(second + 1));
+  const overview = async () => {
+    await pause(TRAFFIC_S * 1_000);
+    await page.goto(`${url}/ui/`);
+    await page.getByRole("link", { name: "billing" }).first().waitFor();
+    await save("dashboard");
+  };
+  await Promise.all([traffic(0), overview().finally(() => (isSaved = true))]);
 
   await page.goto(`${url}/ui/topics/orders`);
   await page.getByRole("table", { name: "Records" }).getByText(/"due":"2026/).nth(1).click();
