@@ -1,4 +1,4 @@
-# Taffrail on one machine: three controllers, three brokers, two gateways. See docs/guides/docker.md.
+# Taffrail on one machine: three controllers, three brokers, two gateways. See docs/guides/install.md.
 #
 #   ./taffrail build && docker compose build
 #   docker compose up -d

@@ -36,7 +36,7 @@
 {{- $to := $root.Values.security.enabled | ternary (empty $root.Values.security.transition | ternary "secured" "transition") "open" -}}
 {{- if ne $from $to -}}
 {{- if not (has "transition" (list $from $to)) -}}
-{{- fail (printf "security.enabled cannot change to %t in one upgrade, because secured and unsecured nodes cannot communicate. First upgrade with security.enabled=true and security.transition=true. See docs/guides/kubernetes-operations.md." $root.Values.security.enabled) -}}
+{{- fail (printf "security.enabled cannot change to %t in one upgrade, because secured and unsecured nodes cannot communicate. First upgrade with security.enabled=true and security.transition=true. See docs/guides/kubernetes.md." $root.Values.security.enabled) -}}
 {{- end -}}
 {{- /* A transition that cannot start, for example without its certificate, can be undone, unless its pods were secured before. */ -}}
 {{- $needsRollout := eq $to "secured" -}}
@@ -133,12 +133,12 @@
 {{- if not $isReady -}}
 {{- $down = $name -}}
 {{- else if and $down $restarts (lt $ordinal (int (get $root.Values $kind).replicas)) -}}
-{{- fail (printf "Pod %s is not ready, and this upgrade could also stop %s. Wait until it is ready. If it needs the new values, upgrade with updateStrategy=OnDelete, which restarts no pod, and delete %s. See docs/guides/kubernetes-operations.md." $down $name $down) -}}
+{{- fail (printf "Pod %s is not ready, and this upgrade could also stop %s. Wait until it is ready. If it needs the new values, upgrade with updateStrategy=OnDelete, which restarts no pod, and delete %s. See docs/guides/kubernetes.md." $down $name $down) -}}
 {{- end -}}
 {{- end -}}
 {{- /* Between two restarts all pods are ready, but the next one can stop before Helm applies the upgrade. */ -}}
 {{- if and $restarts (not $down) (eq $live.spec.updateStrategy.type "RollingUpdate") (not (include "taffrail.isRolledOut" $live)) -}}
-{{- fail (printf "%s is still rolling out (%d of %d pods are updated), and this upgrade could stop two pods at once. Wait for `kubectl --namespace %s rollout status statefulset/%s`, or stop the rollout by upgrading with updateStrategy=OnDelete. See docs/guides/kubernetes-operations.md." $live.metadata.name (dig "status" "updatedReplicas" 0 $live | int) (int $live.spec.replicas) $root.Release.Namespace $live.metadata.name) -}}
+{{- fail (printf "%s is still rolling out (%d of %d pods are updated), and this upgrade could stop two pods at once. Wait for `kubectl --namespace %s rollout status statefulset/%s`, or stop the rollout by upgrading with updateStrategy=OnDelete. See docs/guides/kubernetes.md." $live.metadata.name (dig "status" "updatedReplicas" 0 $live | int) (int $live.spec.replicas) $root.Release.Namespace $live.metadata.name) -}}
 {{- end -}}
 {{- end -}}
 

@@ -1,4 +1,4 @@
-// Work queues, through the public API (docs/guides/queues-http.md).
+// Work queues, through the public API (docs/reference/delivery.md).
 import type { Change } from "./change";
 import { getJson } from "./http";
 

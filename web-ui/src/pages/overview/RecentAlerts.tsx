@@ -11,7 +11,7 @@ const RECENT_MAX = 10;
 const READ_MAX = 500;
 const REFRESH_MS = 5_000;
 
-/** A record of the alert topic (docs/guides/alerts.md). */
+/** A record of the alert topic (docs/reference/alerts.md). */
 interface AlertEvent {
   status: "firing" | "resolved";
   severity: string;

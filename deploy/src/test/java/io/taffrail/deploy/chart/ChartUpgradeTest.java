@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The procedures of docs/guides/kubernetes-operations.md, with helm and a real API server. */
+/** The procedures of docs/guides/kubernetes.md, with helm and a real API server. */
 @Tag("swarm")
 class ChartUpgradeTest {
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The procedures of docs/guides/kubernetes-operations.md, with a real controller manager. */
+/** The procedures of docs/guides/kubernetes.md, with a real controller manager. */
 @Tag("swarm")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RolloutTest {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs docs/guides/resize.md under load. {@code -Dprevious=DIR} names a built earlier release that
+ * Runs docs/guides/cluster.md under load. {@code -Dprevious=DIR} names a built earlier release that
  * writes the first node's data; without it, this build does, and is then lowered to level 5.
  */
 @Tag("system")

@@ -57,7 +57,7 @@ class CommandPageTest {
         node.close();
     }
 
-    /** Runs first, so that its schemas have the ids of a new cluster. */
+    /** Runs first, because the pages show the output of a new cluster. */
     @Test
     @Order(1)
     void everyCommandPrintsTheDocumentedOutput() throws Exception {
@@ -86,7 +86,6 @@ class CommandPageTest {
                 .matcher(command.substring("taffrail ".length()))
                 .results()
                 .map(word -> word.group(1) == null ? word.group() : word.group(1))
-                .map(word -> word.endsWith(".avsc") ? data.resolve(word).toString() : word)
                 .map(word ->
                         word.matches("@.+\\.csv") ? "@" + data.resolve(word.substring(1)) : word)
                 .toArray(String[]::new);

@@ -88,7 +88,8 @@ class DocumentationLinksTest {
     @Test
     void theIndexesListEveryPage() {
         List<Path> listed =
-                Stream.of(DOCS.resolve("README.md"), DOCS.resolve("decisions/README.md"))
+                Stream.of("README.md", "internals/README.md", "decisions/README.md")
+                        .map(DOCS::resolve)
                         .flatMap(index ->
                                 Stream.concat(
                                         Stream.of(index),

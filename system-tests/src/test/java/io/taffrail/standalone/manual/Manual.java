@@ -20,17 +20,13 @@ import java.util.regex.Pattern;
 public enum Manual {
     HTTP(
             "guides/produce-http.md",
-            "guides/errors-and-retries.md",
             "guides/consume-http.md",
-            "guides/search.md",
             "guides/exactly-once.md",
             "guides/tables.md",
             "guides/websocket.md",
             "guides/consumer-groups.md",
-            "guides/queues-http.md",
+            "guides/queues.md",
             "guides/rest-proxy.md",
-            "guides/cloudevents.md",
-            "guides/browsers.md",
             "reference/admin-api.md",
             "reference/dashboard-api.md",
             "tutorial.md"),
@@ -40,14 +36,13 @@ public enum Manual {
             "guides/csv.md",
             "guides/sql.md",
             "guides/operations.md",
-            "guides/manage-schemas.md",
             "guides/troubleshooting.md"),
     SCHEMAS("guides/schemas.md"),
     SECURITY(
             "guides/authentication.md",
             "guides/authorization.md",
-            "guides/quotas.md",
-            "guides/browser-tokens.md"),
+            "guides/sizing.md",
+            "guides/browsers.md"),
     PASSWORD_RESET("guides/security.md");
 
     static final Path DOCS = Path.of("..", "docs");

@@ -12,7 +12,7 @@ public record RulesLevels(short min, short max) {
     /** The name of the feature that holds the level. */
     public static final String FEATURE = "taffrail.rules";
 
-    /** What this build supports. docs/reference/rules-levels.md lists what each level enables. */
+    /** What this build supports. docs/guides/upgrade.md lists what each level enables. */
     public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 7);
 
     /** The level from which gateways coordinate groups. */

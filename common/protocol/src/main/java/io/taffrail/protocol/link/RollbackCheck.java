@@ -41,7 +41,7 @@ final class RollbackCheck {
                         onCurrent.run();
                     } else {
                         onOlder.accept(
-                                "The controller's metadata is older than this node's: it lacks %s. Restore the newest copy of the controller's directory, then restart this node (docs/guides/recover-controllers.md)."
+                                "The controller's metadata is older than this node's: it lacks %s. Restore the newest copy of the controller's directory, then restart this node (docs/guides/recovery.md)."
                                         .formatted(missing));
                     }
                 }));

@@ -3,7 +3,7 @@ package io.taffrail.gateway.alerts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A problem, as published in docs/guides/alerts.md.
+ * A problem, as published in docs/reference/alerts.md.
  *
  * @param id stable for as long as the problem lasts
  * @param type such as broker_down

@@ -42,7 +42,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Moves replicas so that brokers are evenly loaded, or so that one can leave
- * (docs/guides/resize.md).
+ * (docs/guides/cluster.md).
  */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}", produces = "application/json")
