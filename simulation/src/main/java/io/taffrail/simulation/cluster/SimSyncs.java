@@ -63,7 +63,7 @@ final class SimSyncs implements LogSyncs {
                 }
             }
             if (random.nextInt(8) == 0) {
-                journal.settle();
+                journal.checkpoint();
             }
         } catch (DiskFullException e) {
             together.forEach(each -> each.loop.execute(() -> retryLater(each)));

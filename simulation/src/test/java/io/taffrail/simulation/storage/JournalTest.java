@@ -179,16 +179,16 @@ class JournalTest {
     }
 
     @Test
-    void aFileThatIsReusedWhileItIsSettledKeepsItsNewFrames() throws IOException {
+    void aFileThatIsReusedWhileItIsCheckpointedKeepsItsNewFrames() throws IOException {
         commit(orders, FRAMES_OF_A_FILE);
         commit(payments, 1);
-        assertThat(directory.journal().needsSettling()).isTrue();
+        assertThat(directory.journal().needsCheckpoint()).isTrue();
         disk.duringNextSync(() -> {
             commit(payments, 2 * FRAMES_OF_A_FILE - 1);
             commit(orders, FRAMES_OF_A_FILE);
             commit(payments, 1);
         });
-        directory.journal().settle();
+        directory.journal().checkpoint();
         commit(payments, 1);
 
         losePowerAndStart();
@@ -197,7 +197,7 @@ class JournalTest {
     }
 
     @Test
-    void manySegmentsAreSettledInStepsAndNoneIsLeftOut() throws IOException {
+    void manySegmentsAreSyncedInStepsAndNoneIsLeftOut() throws IOException {
         var logs = new PartitionLog[300];
         directory.close(name -> -1);
         var size = new Journal.Size(3, 64 << 10, 64 << 10);

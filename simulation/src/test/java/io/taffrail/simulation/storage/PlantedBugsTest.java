@@ -32,6 +32,7 @@ class PlantedBugsTest {
         "a tail's copy lacks its bytes, log.TailCopy, copy",
         "the journal is not written, journal.JournalRegion, write",
         "the journal is not replayed, journal.JournalReplay, restore",
+        "the last tails are not replayed, journal.JournalReplay, restorePending",
         "the journal remembers a truncated log, journal.Journal, forget",
         "recovered bytes are not made durable, log.LogRecovery, makeDurable",
         "aborted transactions are forgotten in a crash, log.ProducerRecovery, add",
@@ -45,7 +46,7 @@ class PlantedBugsTest {
     @Tag("swarm")
     @CsvSource({
         "a sync that runs while its log is truncated goes into the journal, journal.SyncTask, dropTail",
-        "the journal begins again with segments unsynced, segment.Segment, settle",
+        "the journal begins again with segments unsynced, segment.Segment, syncJournaled",
     })
     void isFoundBySome(String what, String className, String methodName) throws Exception {
         hunt(className, methodName).mustFind(what, 5_000);

@@ -64,14 +64,14 @@ final class Syncs {
         Journal journal = stage.directory().journal();
         if (stage.random.nextInt(4) > 0 && journal.commit(List.of(task)) > 0) {
             stage.mark(Mark.JOURNALED);
-            if (journal.needsSettling()) {
+            if (journal.needsCheckpoint()) {
                 stage.mark(Mark.JOURNAL_FILE_FULL);
             }
         } else {
             task.run();
         }
         if (stage.random.nextInt(6) == 0) {
-            journal.settle();
+            journal.checkpoint();
         }
     }
 

@@ -2,7 +2,7 @@ package io.taffrail.broker.storage.directory;
 
 import io.taffrail.broker.storage.journal.CommitPlan;
 import io.taffrail.broker.storage.journal.Journal;
-import io.taffrail.broker.storage.journal.JournalSettler;
+import io.taffrail.broker.storage.journal.JournalCheckpointer;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -37,7 +37,7 @@ public final class GroupCommit implements LogSyncs {
     private final Thread thread;
     private final ThreadPoolExecutor fileSyncs;
     private final Journal journal;
-    private final JournalSettler settler;
+    private final JournalCheckpointer checkpointer;
     private final CommitPlan plan;
     private final Clock clock;
     private final DiskObserver observer;
@@ -62,7 +62,7 @@ public final class GroupCommit implements LogSyncs {
         journal = directory.journal();
         plan = new CommitPlan(journal.roomBytes());
         String name = String.valueOf(directory.path().getFileName());
-        settler = new JournalSettler(name, journal, directory::fail);
+        checkpointer = new JournalCheckpointer(name, journal, directory::fail);
         fileSyncs =
                 new ThreadPoolExecutor(
                         FILE_SYNCS_MAX,
@@ -140,7 +140,7 @@ public final class GroupCommit implements LogSyncs {
             }
             observer.onSynced(clock.nanoTime() - beganNs);
             onLoops(syncs, this::complete);
-            settler.afterCommit();
+            checkpointer.afterCommit();
         } catch (IOException e) {
             onLoops(syncs, sync -> sync.log.failSync(sync.task, e));
         } catch (RuntimeException | Error bug) {
@@ -218,6 +218,6 @@ public final class GroupCommit implements LogSyncs {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        settler.close();
+        checkpointer.close();
     }
 }

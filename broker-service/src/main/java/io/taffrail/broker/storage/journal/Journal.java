@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * lost.
  *
  * <p>The journal cycles through a few files. A file is reused once the segments whose tails it
- * holds have been synced, which {@link #settle} does ahead of time on a separate thread. Before a
- * log drops data that may be in the journal, {@link #forget} ensures that it is not replayed.
+ * holds have been synced, which {@link #checkpoint} does ahead of time on a separate thread. Before
+ * a log drops data that may be in the journal, {@link #forget} ensures that it is not replayed.
  *
  * <p>Thread-safe.
  */
@@ -36,7 +36,7 @@ public final class Journal {
      * @param frameBytes the maximum size of one commit, at most a region
      */
     public record Size(int regionCount, int regionBytes, int frameBytes) {
-        public static final Size DEFAULT = new Size(4, 16 << 20, 1 << 20);
+        public static final Size DEFAULT = new Size(4, 64 << 20, 1 << 20);
 
         /** Shrinks the files if they would take more than a sixteenth of the disk. */
         public Size within(long diskBytes) {
@@ -145,7 +145,7 @@ public final class Journal {
         }
         // Without the lock first, so that commits do not wait for a large sync.
         try {
-            SegmentSyncs.settle(segmentsOf(log), Runnable::run);
+            SegmentSyncs.sync(segmentsOf(log), Runnable::run);
         } catch (IOException e) {
             throw failed(e);
         }
@@ -178,7 +178,7 @@ public final class Journal {
         try {
             long sequence = leaveErasedRegion();
             if (sequence > 0) {
-                settle();
+                checkpoint();
                 eraseBefore(sequence);
             }
         } catch (DiskFullException e) {
@@ -215,7 +215,7 @@ public final class Journal {
         }
         throwIfFailed();
         try {
-            SegmentSyncs.settle(segmentsOf(log), Runnable::run);
+            SegmentSyncs.sync(segmentsOf(log), Runnable::run);
             try {
                 writeForget(log);
             } catch (DiskFullException e) {
@@ -291,19 +291,19 @@ public final class Journal {
     private long oldest() {
         long oldest = regions.get(current).firstSequence();
         for (JournalRegion region : regions) {
-            oldest = region.isSettled() ? oldest : Math.min(oldest, region.firstSequence());
+            oldest = region.isCheckpointed() ? oldest : Math.min(oldest, region.firstSequence());
         }
         return oldest;
     }
 
     /**
-     * Switches to the next file. The file after it must be settled too: when that one is reused,
-     * the preceding frame, which a crash may leave as the last one, must not depend on it.
+     * Switches to the next file. The file after it must be checkpointed too: when that one is
+     * reused, the preceding frame, which a crash may leave as the last one, must not depend on it.
      */
     private void rotate() throws IOException {
         int next = (current + 1) % regions.size();
-        settle(regions.get(next));
-        settle(regions.get((next + 1) % regions.size()));
+        checkpoint(regions.get(next));
+        checkpoint(regions.get((next + 1) % regions.size()));
         regions.get(next).beginAt(nextSequence);
         current = next;
     }
@@ -313,15 +313,15 @@ public final class Journal {
         syncThreads = threads;
     }
 
-    /** Whether {@link #settle} has work to do. */
-    public synchronized boolean needsSettling() {
-        return failure == null && nextUnsettled() != null;
+    /** Whether {@link #checkpoint} has work to do. */
+    public synchronized boolean needsCheckpoint() {
+        return failure == null && nextUnsynced() != null;
     }
 
-    private synchronized @Nullable JournalRegion nextUnsettled() {
+    private synchronized @Nullable JournalRegion nextUnsynced() {
         for (int i = 1; i < regions.size(); i++) {
             JournalRegion region = regions.get((current + i) % regions.size());
-            if (!region.isSettled()) {
+            if (!region.isCheckpointed()) {
                 return region;
             }
         }
@@ -329,15 +329,15 @@ public final class Journal {
     }
 
     /** Syncs the segments whose tails are in full journal files. Commits may run concurrently. */
-    public void settle() throws IOException {
-        JournalRegion region = nextUnsettled();
+    public void checkpoint() throws IOException {
+        JournalRegion region = nextUnsynced();
         while (region != null) {
-            settle(region);
-            region = nextUnsettled();
+            checkpoint(region);
+            region = nextUnsynced();
         }
     }
 
-    private void settle(JournalRegion region) throws IOException {
+    private void checkpoint(JournalRegion region) throws IOException {
         Set<Segment> segments;
         long firstSequence;
         synchronized (this) {
@@ -346,12 +346,12 @@ public final class Journal {
                 // Commits have reached it since it was chosen, and may add tails after the sync.
                 return;
             }
-            segments = region.unsettled();
+            segments = region.unsynced();
             firstSequence = region.firstSequence();
         }
         for (List<Segment> some : SegmentSyncs.steps(segments)) {
             try {
-                SegmentSyncs.settle(some, syncThreads);
+                SegmentSyncs.sync(some, syncThreads);
             } catch (IOException e) {
                 throw failed(e);
             }
@@ -361,7 +361,7 @@ public final class Journal {
                 if (region.firstSequence() != firstSequence) {
                     return;
                 }
-                region.settled(Set.copyOf(some));
+                region.onSynced(Set.copyOf(some));
             }
         }
     }

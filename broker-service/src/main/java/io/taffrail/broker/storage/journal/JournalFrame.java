@@ -50,7 +50,14 @@ final class JournalFrame {
 
         /** Bytes that belong at a position in a segment. The buffer shares the frame's memory. */
         record Tail(String log, long segmentBaseOffset, long position, ByteBuffer bytes)
-                implements Entry {}
+                implements Entry {
+
+            /** Whether it starts where that tail of the same log ends. */
+            boolean follows(Tail earlier) {
+                return segmentBaseOffset == earlier.segmentBaseOffset
+                        && position == earlier.position + earlier.bytes.remaining();
+            }
+        }
 
         /** Invalidates that log's entries in earlier frames. */
         record Forget(String log) implements Entry {}

@@ -29,7 +29,7 @@ final class JournalRegion {
     private long firstSequence;
 
     /** The segments whose durability depends on this region. */
-    private final Map<String, Set<Segment>> unsettled = new HashMap<>();
+    private final Map<String, Set<Segment>> unsynced = new HashMap<>();
 
     /** The logs that appear in a frame in the file, possibly an obsolete one. */
     private final Set<String> mentioned = new HashSet<>();
@@ -43,8 +43,8 @@ final class JournalRegion {
         return endPosition + bytes <= capacityBytes;
     }
 
-    boolean isSettled() {
-        return unsettled.isEmpty();
+    boolean isCheckpointed() {
+        return unsynced.isEmpty();
     }
 
     /** The sequence of the first frame since the region was last reset. */
@@ -124,7 +124,7 @@ final class JournalRegion {
     }
 
     void holds(LogTail tail) {
-        unsettled.computeIfAbsent(tail.log(), log -> new LinkedHashSet<>()).add(tail.segment());
+        unsynced.computeIfAbsent(tail.log(), log -> new LinkedHashSet<>()).add(tail.segment());
     }
 
     boolean mentions(String log) {
@@ -132,23 +132,23 @@ final class JournalRegion {
     }
 
     Collection<Segment> segmentsOf(String log) {
-        return Set.copyOf(unsettled.getOrDefault(log, Set.of()));
+        return Set.copyOf(unsynced.getOrDefault(log, Set.of()));
     }
 
     void forget(String log) {
-        unsettled.remove(log);
+        unsynced.remove(log);
         mentioned.remove(log);
     }
 
-    Set<Segment> unsettled() {
+    Set<Segment> unsynced() {
         var segments = new LinkedHashSet<Segment>();
-        unsettled.values().forEach(segments::addAll);
+        unsynced.values().forEach(segments::addAll);
         return segments;
     }
 
-    void settled(Set<Segment> segments) {
-        unsettled.values().forEach(each -> each.removeAll(segments));
-        unsettled.values().removeIf(Set::isEmpty);
+    void onSynced(Set<Segment> segments) {
+        unsynced.values().forEach(each -> each.removeAll(segments));
+        unsynced.values().removeIf(Set::isEmpty);
     }
 
     void close() throws IOException {

@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.journal;
 
 import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.journal.JournalFrame.Entry.Tail;
 import io.taffrail.broker.storage.volume.Volume;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.DiskFullException;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalReplay {
 
+    /** Limits the frames that are held in memory, and the size of one write. */
+    private static final int PENDING_BYTES_MAX = 8 << 20;
+
     /**
      * The result of a replay.
      *
@@ -46,6 +51,10 @@ public final class JournalReplay {
     private final Predicate<String> isLog;
     private final List<AppendFile> files = new ArrayList<>();
     private final Set<Path> segments = new LinkedHashSet<>();
+
+    /** Adjacent tails of each log: a write for each small tail would make recovery slow. */
+    private final Map<String, List<Tail>> pending = new LinkedHashMap<>();
+
     private long bytes;
     private @Nullable String damage;
 
@@ -83,17 +92,49 @@ public final class JournalReplay {
             return new Replayed(0, 0, damage);
         }
         Map<String, Long> forgottenAt = forgottenAt(frames.values());
+        int pendingBytes = 0;
         for (Found frame : frames.values()) {
             long sequence = frame.header().sequence();
             for (JournalFrame.Entry entry : entriesOf(frame)) {
-                if (entry instanceof JournalFrame.Entry.Tail tail
+                if (entry instanceof Tail tail
                         && sequence > forgottenAt.getOrDefault(tail.log(), 0L)) {
-                    restore(tail);
+                    collect(tail);
                 }
             }
+            pendingBytes += frame.header().sizeBytes();
+            if (pendingBytes >= PENDING_BYTES_MAX) {
+                restorePending();
+                pendingBytes = 0;
+            }
         }
+        restorePending();
         makeDurable();
         return new Replayed(frames.size(), bytes, damage);
+    }
+
+    private void collect(Tail tail) throws IOException {
+        List<Tail> adjacent = pending.computeIfAbsent(tail.log(), _ -> new ArrayList<>());
+        if (!adjacent.isEmpty() && !tail.follows(adjacent.getLast())) {
+            restore(joined(adjacent));
+            adjacent.clear();
+        }
+        adjacent.add(tail);
+    }
+
+    private void restorePending() throws IOException {
+        for (List<Tail> adjacent : pending.values()) {
+            restore(joined(adjacent));
+        }
+        pending.clear();
+    }
+
+    private static Tail joined(List<Tail> adjacent) {
+        ByteBuffer all =
+                ByteBuffer.allocate(
+                        adjacent.stream().mapToInt(each -> each.bytes().remaining()).sum());
+        adjacent.forEach(each -> all.put(each.bytes().duplicate()));
+        Tail first = adjacent.getFirst();
+        return new Tail(first.log(), first.segmentBaseOffset(), first.position(), all.flip());
     }
 
     private void makeDurable() throws IOException {
@@ -168,7 +209,7 @@ public final class JournalReplay {
         return forgottenAt;
     }
 
-    private void restore(JournalFrame.Entry.Tail tail) throws IOException {
+    private void restore(Tail tail) throws IOException {
         Path path =
                 LogFiles.path(
                         directory.resolve(tail.log()), tail.segmentBaseOffset(), LogFiles.LOG);
@@ -186,7 +227,7 @@ public final class JournalReplay {
         }
     }
 
-    private void write(JournalFrame.Entry.Tail tail, AppendFile segment) throws IOException {
+    private void write(Tail tail, AppendFile segment) throws IOException {
         long sizeBytes = segment.size();
         if (tail.position() > sizeBytes) {
             damage =

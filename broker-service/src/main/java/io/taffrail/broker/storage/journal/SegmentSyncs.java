@@ -27,15 +27,14 @@ final class SegmentSyncs {
         return split(List.copyOf(segments), THREADS * SEGMENTS_PER_THREAD);
     }
 
-    static void settle(List<Segment> step, Executor threads) throws IOException {
+    static void sync(List<Segment> step, Executor threads) throws IOException {
         List<List<Segment>> parts = split(step, SEGMENTS_PER_THREAD);
         Executor executor = parts.size() == 1 ? Runnable::run : threads;
         try {
             CompletableFuture.allOf(
                             parts.stream()
                                     .map(part ->
-                                            CompletableFuture.runAsync(
-                                                    () -> settle(part), executor))
+                                            CompletableFuture.runAsync(() -> sync(part), executor))
                                     .toArray(CompletableFuture<?>[]::new))
                     .join();
         } catch (CompletionException e) {
@@ -46,10 +45,10 @@ final class SegmentSyncs {
         }
     }
 
-    private static void settle(List<Segment> part) {
+    private static void sync(List<Segment> part) {
         try {
             for (Segment segment : part) {
-                segment.settle();
+                segment.syncJournaled();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -447,9 +447,9 @@ public final class PartitionLog {
      */
     private void syncRecords() throws IOException {
         for (Segment segment : state.unsyncedSealed) {
-            segment.settle();
+            segment.syncJournaled();
         }
-        state.active().settle();
+        state.active().syncJournaled();
     }
 
     /** Stops new syncs and cancels background work, so that another thread can delete the log. */

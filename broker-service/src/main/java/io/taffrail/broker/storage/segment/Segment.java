@@ -486,8 +486,8 @@ public final class Segment {
      * Syncs the records that only the journal has made durable. Does nothing if they are obsolete,
      * or if the segment was synced when it was closed.
      */
-    public void settle() throws IOException {
-        file.settle();
+    public void syncJournaled() throws IOException {
+        file.syncJournaled();
     }
 
     public void close() throws IOException {

@@ -245,7 +245,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
     }
 
     /** Syncs the records that only the journal has made durable, unless the file is obsolete. */
-    void settle() throws IOException {
+    void syncJournaled() throws IOException {
         try {
             if (exists && !isObsolete()) {
                 force();

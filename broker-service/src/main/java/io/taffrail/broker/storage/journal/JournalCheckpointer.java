@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * The thread that syncs the segments in a journal's full files, so that commits rarely wait for it.
  */
-public final class JournalSettler implements AutoCloseable {
+public final class JournalCheckpointer implements AutoCloseable {
 
     private final Journal journal;
     private final Consumer<IOException> onFailure;
@@ -21,18 +21,18 @@ public final class JournalSettler implements AutoCloseable {
      * @param name the directory's name, used in the thread name
      * @param onFailure called on this thread if the disk fails
      */
-    public JournalSettler(String name, Journal journal, Consumer<IOException> onFailure) {
+    public JournalCheckpointer(String name, Journal journal, Consumer<IOException> onFailure) {
         this.journal = journal;
         this.onFailure = onFailure;
         journal.syncSegmentsOn(
-                task -> Thread.ofPlatform().name("settle-" + name).daemon().start(task));
-        thread = Thread.ofPlatform().name("settle-" + name).daemon().start(this::run);
+                task -> Thread.ofPlatform().name("checkpoint-" + name).daemon().start(task));
+        thread = Thread.ofPlatform().name("checkpoint-" + name).daemon().start(this::run);
         OwnProcess.requireThread(thread, () -> isClosed);
     }
 
     /** Call after each commit. */
     public void afterCommit() {
-        if (journal.needsSettling()) {
+        if (journal.needsCheckpoint()) {
             work.release();
         }
     }
@@ -43,7 +43,7 @@ public final class JournalSettler implements AutoCloseable {
             work.drainPermits();
             if (!isClosed) {
                 try {
-                    journal.settle();
+                    journal.checkpoint();
                 } catch (DiskFullException e) {
                     // No file descriptor was available. The next commit retries.
                 } catch (IOException e) {
