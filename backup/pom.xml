@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.taffrail</groupId>
     <artifactId>taffrail</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>backup</artifactId>
   <description>Copies a running cluster to a directory or a bucket, and restores it. It runs in the command line, not in a node.</description>
