@@ -215,21 +215,21 @@ final class AclCommand {
 
     @Command(name = "list", description = "List ACLs.", mixinStandardHelpOptions = true)
     int list(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Option(
                             names = "--user",
                             paramLabel = "NAME",
                             description = "Only the ACLs of this user or Group:NAME.")
                     @Nullable String user)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             Collection<AclBinding> found =
                     admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
                             .filter(acl -> user == null || AclChecks.isOf(acl, user))
                             .sorted(Comparator.comparing(AclBinding::toString))
                             .toList();
-            print(as, found, new DryRunOptions());
+            print(output, found, new DryRunOptions());
         }
         return 0;
     }
@@ -246,8 +246,8 @@ final class AclCommand {
             },
             mixinStandardHelpOptions = true)
     int add(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin AclArguments arguments,
             @Mixin DryRunOptions planned)
             throws ExecutionException, InterruptedException {
@@ -256,7 +256,7 @@ final class AclCommand {
         if (!arguments.isForced) {
             AclChecks.requireNoLockout(bindings, AclPermissionType.DENY);
         }
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             if (planned.isDryRun()) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
                 // This fails if the cluster has no authorizer.
@@ -266,7 +266,7 @@ final class AclCommand {
                 Futures.forEach(bindings, admin.createAcls(bindings).values()::get, _ -> {});
             }
         }
-        print(as, bindings, planned);
+        print(output, bindings, planned);
         return 0;
     }
 
@@ -275,12 +275,12 @@ final class AclCommand {
             description = "Remove ACLs. Use the same arguments as for `acl add`.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin AclArguments arguments,
             @Mixin DeletionOptions planned)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             List<AclBindingFilter> filters =
                     arguments.bindings().stream().map(AclBinding::toFilter).toList();
             List<AclBinding> removed = found(admin, filters);
@@ -297,7 +297,7 @@ final class AclCommand {
             }
             boolean isApplied = planned.confirm(Plan.of("delete_acls", "acls", removed));
             print(
-                    as,
+                    output,
                     isApplied
                             ? admin.deleteAcls(removed.stream().map(AclBinding::toFilter).toList())
                                     .all()
@@ -316,8 +316,8 @@ final class AclCommand {
                 .toList();
     }
 
-    private static void print(Output as, Collection<AclBinding> acls, DryRunOptions planned) {
-        as.list(
+    private static void print(Output output, Collection<AclBinding> acls, DryRunOptions planned) {
+        output.list(
                 acls,
                 each -> planned.json(json(each)),
                 List.of(

@@ -46,9 +46,9 @@ import picocli.CommandLine.Parameters;
 final class GroupCommand {
 
     @Command(name = "list", description = "List consumer groups.", mixinStandardHelpOptions = true)
-    int list(@Mixin TargetCluster on, @Mixin Output as)
+    int list(@Mixin TargetCluster cluster, @Mixin Output output)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             var groups = new TreeMap<String, GroupListing>();
             admin.listGroups().all().get().stream()
                     .filter(group -> group.type().orElse(null) != GroupType.SHARE)
@@ -59,10 +59,10 @@ final class GroupCommand {
                             column("STATE", GroupCommand::state),
                             column("TYPE", GroupCommand::type),
                             column("PROTOCOL", GroupListing::protocol));
-            if (as.isForTerminal()) {
+            if (output.isForTerminal()) {
                 Overviews.printGroups(admin, groups, columns);
             } else {
-                as.list(groups.values(), GroupCommand::json, columns);
+                output.list(groups.values(), GroupCommand::json, columns);
             }
         }
         return 0;
@@ -90,21 +90,21 @@ final class GroupCommand {
             description = "Show a group's members, offsets and lag.",
             mixinStandardHelpOptions = true)
     int describe(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = "GROUP", description = "The group id.") String name)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             ConsumerGroupDescription group = group(admin, name);
             Map<TopicPartition, MemberDescription> readers = readers(group);
             Map<TopicPartition, GroupLag.Lag> lags =
                     GroupLag.of(
                             admin,
-                            on.properties(),
+                            cluster.properties(),
                             Committed.of(admin, name),
                             readers.keySet(),
                             nowMs());
-            if (as.isJson()) {
+            if (output.isJson()) {
                 Output.json(json(group, readers, lags));
             } else {
                 print(group, readers, lags);
@@ -194,14 +194,14 @@ final class GroupCommand {
             description = "Delete inactive groups and their committed offsets.",
             mixinStandardHelpOptions = true)
     int delete(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = "GROUP", arity = "1..*", description = "The group ids.")
                     List<String> groups,
             @Mixin DeletionOptions planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             Set<String> names = new LinkedHashSet<>(groups);
             List<Map<String, @Nullable Object>> targets = new ArrayList<>();
             List<Effect> effects = new ArrayList<>();
@@ -221,7 +221,7 @@ final class GroupCommand {
             }
             Consumer<String> report =
                     name -> {
-                        as.print(
+                        output.print(
                                 planned.json(
                                         Map.of(
                                                 "group",

@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class GroupResetCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "GROUP", description = "The group id.")
     private String group = "";
@@ -75,7 +75,7 @@ final class GroupResetCommand implements Callable<Integer> {
             planned.defaultToDryRun();
         }
         Position position = ResetPlan.parse(to, Clock.systemUTC().millis());
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             requireResettable(admin);
             ResetPlan plan = ResetPlan.of(new AdminView(admin, true), group, position, selection());
             // A commit is applied per partition, so a missing permission could leave it half done.
@@ -129,7 +129,7 @@ final class GroupResetCommand implements Callable<Integer> {
     }
 
     private void show(List<ResetPlan.Move> moves) {
-        if (as.isJson()) {
+        if (output.isJson()) {
             Output.json(
                     planned.json(
                             Map.of(

@@ -162,7 +162,7 @@ final class ProfileCommand {
                     "Create a profile. With --command-config, it contains a copy of that file's settings.",
             mixinStandardHelpOptions = true)
     int create(
-            @Mixin Output as,
+            @Mixin Output output,
             @Mixin Connection connection,
             @Option(names = "--replace", description = "Replace a profile with the same name.")
                     boolean replaces,
@@ -173,7 +173,7 @@ final class ProfileCommand {
                     "Profile " + name + " already exists. Add --replace to replace it.");
         }
         profiles.save(new Profile(name, connection.settings()));
-        as.print(
+        output.print(
                 Output.object("profile", name, "created", true),
                 "created profile %s: select it with `taffrail profile use %1$s`".formatted(name));
         return 0;
@@ -184,7 +184,7 @@ final class ProfileCommand {
             description = "Select the profile for commands that specify no cluster.",
             mixinStandardHelpOptions = true)
     int use(
-            @Mixin Output as,
+            @Mixin Output output,
             @Option(names = "--none", description = "Use no profile.") boolean isNone,
             @Parameters(paramLabel = "NAME", arity = "0..1", description = "The profile name.")
                     @Nullable String name)
@@ -193,7 +193,7 @@ final class ProfileCommand {
             throw new CommandFailure("Specify either a profile name or --none.");
         }
         profiles.use(name == null ? null : profiles.get(name).name());
-        as.print(
+        output.print(
                 Output.object("profile", name),
                 name == null ? "using no profile" : "using profile " + name);
         Stream.of("TAFFRAIL_PROFILE", "TAFFRAIL_BROKERS", "TAFFRAIL_HTTP", "TAFFRAIL_CONFIG")
@@ -207,8 +207,8 @@ final class ProfileCommand {
     }
 
     @Command(name = "list", description = "List profiles.", mixinStandardHelpOptions = true)
-    int list(@Mixin Output as) throws IOException {
-        as.list(
+    int list(@Mixin Output output) throws IOException {
+        output.list(
                 profiles.names().stream().map(this::summary).toList(),
                 summary -> summary,
                 Output.fields("profile", "current", "brokers", "http", "user"));
@@ -231,7 +231,7 @@ final class ProfileCommand {
             description = "Show a profile's settings, without its secrets.",
             mixinStandardHelpOptions = true)
     int show(
-            @Mixin Output as,
+            @Mixin Output output,
             @Parameters(
                             paramLabel = "NAME",
                             arity = "0..1",
@@ -258,7 +258,7 @@ final class ProfileCommand {
                             ? profile.properties().getProperty(setting)
                             : "(hidden)");
         }
-        as.print(shown, Output.linesOf(shown));
+        output.print(shown, Output.linesOf(shown));
         return 0;
     }
 
@@ -268,7 +268,7 @@ final class ProfileCommand {
                     "Delete a profile and its stored credentials. The cluster is not changed.",
             mixinStandardHelpOptions = true)
     int delete(
-            @Mixin Output as,
+            @Mixin Output output,
             @Mixin DeletionOptions planned,
             @Parameters(paramLabel = "NAME", description = "The profile name.") String name)
             throws IOException {
@@ -276,7 +276,7 @@ final class ProfileCommand {
         if (planned.confirm(Plan.of("delete_profile", "profile", name))) {
             profiles.delete(name);
         }
-        as.print(
+        output.print(
                 planned.json(Output.object("profile", name, "dry_run", planned.isDryRun())),
                 (planned.isDryRun() ? "would delete" : "deleted") + " profile " + name);
         return 0;

@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class TopicAlterCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
@@ -85,7 +85,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                             + " --unset NAME.");
         }
         configs = Units.settings(configs);
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             TopicDescription described = MissingTopic.describe(admin, topic);
             var options = new DescribeConfigsOptions().includeSynonyms(true);
             Config settings =
@@ -195,7 +195,7 @@ final class TopicAlterCommand implements Callable<Integer> {
     }
 
     private void show(List<Change> changes) {
-        as.list(
+        output.list(
                 changes,
                 change -> planned.json(json(change)),
                 List.of(
@@ -205,7 +205,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                                 "AFTER",
                                 change ->
                                         Objects.requireNonNullElse(change.after(), "(default)"))));
-        as.note((planned.isDryRun() ? "would alter " : "altered ") + topic);
+        output.note((planned.isDryRun() ? "would alter " : "altered ") + topic);
     }
 
     private Map<String, @Nullable Object> json(Change change) {

@@ -46,8 +46,8 @@ final class TopicCommand {
 
     @Command(name = "create", description = "Create topics.", mixinStandardHelpOptions = true)
     int create(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
                     List<String> topics,
             @Option(
@@ -72,7 +72,7 @@ final class TopicCommand {
                             description = "Validate the request without creating the topics.")
                     boolean dryRun)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             List<NewTopic> wanted =
                     topics.stream()
                             .map(name ->
@@ -84,7 +84,7 @@ final class TopicCommand {
                     new LinkedHashSet<>(topics),
                     result.values()::get,
                     name -> {
-                        as.print(
+                        output.print(
                                 Map.of("topic", name, dryRun ? "valid" : "created", true),
                                 (dryRun ? "would create " : "created ") + name);
                     });
@@ -94,21 +94,21 @@ final class TopicCommand {
 
     @Command(name = "list", description = "List topics.", mixinStandardHelpOptions = true)
     int list(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Option(names = "--internal", description = "Include internal topics.")
                     boolean internal)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             var names = new ArrayList<String>();
             admin.listTopics().listings().get().stream()
                     .filter(topic -> internal || !topic.isInternal())
                     .forEach(topic -> names.add(topic.name()));
             names.sort(String::compareTo);
-            if (as.isForTerminal()) {
+            if (output.isForTerminal()) {
                 Overviews.printTopics(admin, names);
             } else {
-                names.forEach(name -> as.print(Map.of("topic", name), name));
+                names.forEach(name -> output.print(Map.of("topic", name), name));
             }
         }
         return 0;
@@ -116,14 +116,14 @@ final class TopicCommand {
 
     @Command(name = "delete", description = "Delete topics.", mixinStandardHelpOptions = true)
     int delete(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
                     List<String> topics,
             @Mixin DeletionOptions planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             Map<String, TopicDescription> found = MissingTopic.describe(admin, topics);
             topics.forEach(ProtectedTopics::requireOther);
             if (dryRun) {
@@ -131,7 +131,7 @@ final class TopicCommand {
             }
             Consumer<String> report =
                     name -> {
-                        as.print(
+                        output.print(
                                 planned.json(
                                         Map.of(
                                                 "topic",
@@ -155,7 +155,8 @@ final class TopicCommand {
                     () ->
                             found.values().stream()
                                     .flatMap(topic ->
-                                            new TopicEffects(admin, topic).ofDeletion(on).stream())
+                                            new TopicEffects(admin, topic)
+                                                    .ofDeletion(cluster).stream())
                                     .toList();
             if (planned.confirm(plan.withEffects(effects))) {
                 // By id, so that a topic that was recreated meanwhile is not deleted.

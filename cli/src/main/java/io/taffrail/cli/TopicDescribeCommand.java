@@ -53,9 +53,9 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     "segment.bytes",
                     "compression.type");
 
-    @Mixin private TargetCluster on = new TargetCluster();
+    @Mixin private TargetCluster cluster = new TargetCluster();
 
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String name = "";
@@ -85,7 +85,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
     public Integer call() throws ExecutionException, InterruptedException {
         Described described;
         Config config;
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             TopicDescription topic = MissingTopic.describe(admin, name);
             config = config(admin);
             // A broker knows the compaction progress only of an open log, and this request opens
@@ -111,12 +111,12 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 config.entries().stream()
                         .filter(each ->
                                 hasAllSettings
-                                        || (as.isForTerminal()
+                                        || (output.isForTerminal()
                                                 && (TopicEffects.isOverride(each)
                                                         || MAIN_SETTINGS.contains(each.name()))))
                         .sorted(Comparator.comparing(ConfigEntry::name))
                         .toList();
-        if (as.isJson()) {
+        if (output.isJson()) {
             Map<String, Object> json = json(described);
             if (hasAllSettings) {
                 json.put(
@@ -162,7 +162,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private Map<Integer, JsonNode> compaction() throws InterruptedException {
         Map<Integer, JsonNode> byPartition = new HashMap<>();
-        GatewayClient gateway = on.requireGateway();
+        GatewayClient gateway = cluster.requireGateway();
         String path = gateway.clusterPath() + "/topics/" + name + "/partitions";
         for (JsonNode partition : gateway.get(path).path("data")) {
             if (partition.path("compaction").isObject()) {

@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class TopicExportCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
 
     @Parameters(
             paramLabel = "TOPIC",
@@ -48,9 +48,9 @@ final class TopicExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             Map<String, Object> file = Map.of("topics", definitions(admin));
-            if (as.isJson()) {
+            if (output.isJson()) {
                 Output.json(file);
             } else {
                 Output.file(file);

@@ -30,9 +30,9 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true)
 final class TopicImportCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "FILE", description = "The file to import, or - for standard input.")
     private String file = "";
@@ -42,7 +42,7 @@ final class TopicImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         JsonNode done = gateway.send(planned, "PUT", "topic-definitions", content());
-        if (as.isJson()) {
+        if (output.isJson()) {
             Output.jsonLines(json(done));
             return 0;
         }

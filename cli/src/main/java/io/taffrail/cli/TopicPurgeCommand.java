@@ -38,8 +38,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class TopicPurgeCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
@@ -69,7 +69,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Position position = PurgePlan.parse(before, Clock.systemUTC().millis());
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             TopicDescription described = MissingTopic.describe(admin, topic);
             requirePurgeable(admin, described);
             PurgePlan plan = PurgePlan.of(new AdminView(admin, false), topic, position, partitions);
@@ -148,7 +148,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
     }
 
     private void show(List<PurgePlan.Range> ranges) {
-        as.list(
+        output.list(
                 ranges,
                 range -> planned.json(json(range)),
                 List.of(
@@ -157,7 +157,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
                         column("NEW START", PurgePlan.Range::newStartOffset),
                         column("END", PurgePlan.Range::endOffset),
                         column("RECORDS", PurgePlan.Range::records)));
-        as.note((planned.isDryRun() ? "would delete " : "deleted ") + records(ranges));
+        output.note((planned.isDryRun() ? "would delete " : "deleted ") + records(ranges));
     }
 
     private Map<String, Object> json(PurgePlan.Range log) {

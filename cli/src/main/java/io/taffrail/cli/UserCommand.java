@@ -46,11 +46,11 @@ final class UserCommand {
             name = "list",
             description = "List the users that have a password.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin TargetCluster on, @Mixin Output as)
+    int list(@Mixin TargetCluster cluster, @Mixin Output output)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             var users = new TreeMap<>(admin.describeUserScramCredentials().all().get());
-            as.list(
+            output.list(
                     users.values(),
                     user -> Map.of("user", user.name(), "mechanisms", mechanisms(user)),
                     List.of(
@@ -74,13 +74,20 @@ final class UserCommand {
                     "Create a user. Fails if the user already has a password. The password is read from a prompt or from standard input.",
             mixinStandardHelpOptions = true)
     int add(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException {
         return alter(
-                on, as, planned, user, upsertions(user), "would be created", "was created", true);
+                cluster,
+                output,
+                planned,
+                user,
+                upsertions(user),
+                "would be created",
+                "was created",
+                true);
     }
 
     @Command(
@@ -91,14 +98,14 @@ final class UserCommand {
                             + " other users can see command-line arguments.",
             mixinStandardHelpOptions = true)
     int setPassword(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException {
         return alter(
-                on,
-                as,
+                cluster,
+                output,
                 planned,
                 user,
                 upsertions(user),
@@ -126,8 +133,8 @@ final class UserCommand {
             },
             mixinStandardHelpOptions = true)
     int delete(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DeletionOptions planned,
             @Option(
                             names = "--force",
@@ -136,9 +143,9 @@ final class UserCommand {
                     boolean isForced,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException {
-        Optional<GatewayClient> gateway = on.findGateway();
+        Optional<GatewayClient> gateway = cluster.findGateway();
         if (gateway.isEmpty()) {
-            return deletePassword(on, as, planned, isForced, user);
+            return deletePassword(cluster, output, planned, isForced, user);
         }
         String path = "users/" + GatewayClient.encoded(user) + (isForced ? "?force=true" : "");
         try {
@@ -148,7 +155,7 @@ final class UserCommand {
                     String.valueOf(e.getMessage()).replace("force=true", "--force"));
         }
         return report(
-                as,
+                output,
                 planned,
                 user,
                 planned.isDryRun()
@@ -161,7 +168,11 @@ final class UserCommand {
      * deleting the caller can lock the caller out.
      */
     private static int deletePassword(
-            TargetCluster on, Output as, DryRunOptions planned, boolean isForced, String user)
+            TargetCluster cluster,
+            Output output,
+            DryRunOptions planned,
+            boolean isForced,
+            String user)
             throws ExecutionException, InterruptedException {
         if (!isForced && CommandConfig.current().user().equals(Optional.of(user))) {
             throw new CommandFailure(
@@ -169,7 +180,7 @@ final class UserCommand {
                             .formatted(user));
         }
         List<UserScramCredentialAlteration> changes;
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             UserScramCredentialsDescription known =
                     admin.describeUserScramCredentials().all().get().get(user);
             if (known == null) {
@@ -185,12 +196,13 @@ final class UserCommand {
         }
         System.err.println(
                 "No gateway was found, so the user's ACLs and group memberships remain. To remove them, run the command with --http.");
-        return alter(on, as, planned, user, changes, "would be deleted", "was deleted", false);
+        return alter(
+                cluster, output, planned, user, changes, "would be deleted", "was deleted", false);
     }
 
     private static int alter(
-            TargetCluster on,
-            Output as,
+            TargetCluster cluster,
+            Output output,
             DryRunOptions planned,
             String user,
             List<UserScramCredentialAlteration> changes,
@@ -199,7 +211,7 @@ final class UserCommand {
             boolean mustBeNew)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             if (dryRun) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
             }
@@ -222,11 +234,11 @@ final class UserCommand {
                 admin.alterUserScramCredentials(changes).all().get();
             }
         }
-        return report(as, planned, user, dryRun ? intended : done);
+        return report(output, planned, user, dryRun ? intended : done);
     }
 
-    private static int report(Output as, DryRunOptions planned, String user, String result) {
-        as.print(
+    private static int report(Output output, DryRunOptions planned, String user, String result) {
+        output.print(
                 planned.json(Map.of("user", user, "dry_run", planned.isDryRun())),
                 user + " " + result);
         return 0;

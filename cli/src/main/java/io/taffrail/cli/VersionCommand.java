@@ -22,11 +22,11 @@ final class VersionCommand implements Callable<Integer>, IVersionProvider {
 
     private static final String RESOURCE = "release.properties";
 
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Override
     public Integer call() throws IOException {
-        as.print(Map.of("version", version()), getVersion()[0]);
+        output.print(Map.of("version", version()), getVersion()[0]);
         return 0;
     }
 

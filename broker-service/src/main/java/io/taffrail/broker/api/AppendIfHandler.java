@@ -200,7 +200,7 @@ public final class AppendIfHandler implements ApiHandler {
         };
     }
 
-    private static AppendIfResponse errorResponse(Rejection rejected) {
-        return AppendIfResponse.error(ErrorTable.code(rejected.reason()), rejected.message());
+    private static AppendIfResponse errorResponse(Rejection rejection) {
+        return AppendIfResponse.error(ErrorTable.code(rejection.reason()), rejection.message());
     }
 }

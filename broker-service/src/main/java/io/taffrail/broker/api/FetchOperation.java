@@ -101,7 +101,7 @@ final class FetchOperation {
         Outcome outcome;
         boolean isEmpty;
         synchronized (session) {
-            session.readWith(exchange.access());
+            session.recheckIfAccessChanged(exchange.access());
             outcome = read(session.toCheck());
             isEmpty = session.positions().isEmpty();
         }
@@ -152,17 +152,17 @@ final class FetchOperation {
     }
 
     /** Call with the session's lock held. */
-    private Outcome read(List<Position> at) {
+    private Outcome read(List<Position> positions) {
         var outcome = new Outcome();
         Access access = exchange.access();
         // Check on every read: another connection of the client may have used the quota in the
         // meantime.
         int quotaBytes = exchange.quota().fetchBytesLeft();
-        int left = Math.min(Math.min(request.maxBytes(), quotaBytes), RESPONSE_BYTES_MAX);
-        int partitionsLeft = exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : at.size();
+        int bytesLeft = Math.min(Math.min(request.maxBytes(), quotaBytes), RESPONSE_BYTES_MAX);
+        int partitionsLeft =
+                exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : positions.size();
         long availableBytes = 0;
-        for (Position position : at) {
-            // Without minOneBatch, a batch larger than the limits could never be read.
+        for (Position position : positions) {
             Partition found = find(position.key);
             boolean isAllowed = isAllowed(access, position.key, found);
             outcome.isPartlyDenied |= !isAllowed;
@@ -170,6 +170,7 @@ final class FetchOperation {
             boolean isQuotaExceeded =
                     isThrottled(position, partition) && throttle.isLeaderQuotaExhausted();
             outcome.isThrottled |= isQuotaExceeded;
+            // Without minOneBatch, a batch larger than the limits could never be read.
             boolean minOneBatch = outcome.bytes == 0 && !isQuotaExceeded && quotaBytes > 0;
             if (partition != null) {
                 position.watch(partition, reader.isReplica());
@@ -186,12 +187,13 @@ final class FetchOperation {
                                             : Errors.TOPIC_AUTHORIZATION_FAILED,
                             isQuotaExceeded
                                     ? 0
-                                    : Math.max(0, Math.min(left, requested.partitionMaxBytes())),
+                                    : Math.max(
+                                            0, Math.min(bytesLeft, requested.partitionMaxBytes())),
                             minOneBatch,
                             reader,
-                            (agreed, view) -> count(position, agreed, view));
+                            (matched, view) -> reportFollowerProgress(position, matched, view));
             int bytes = data.records().sizeInBytes();
-            left = bytes > 0 && --partitionsLeft == 0 ? 0 : left - bytes;
+            bytesLeft = bytes > 0 && --partitionsLeft == 0 ? 0 : bytesLeft - bytes;
             // As in Kafka, fetch.min.bytes is compared with the available bytes, not with those
             // that fit.
             long available = isQuotaExceeded ? 0 : partitionRead.availableBytes();
@@ -273,7 +275,8 @@ final class FetchOperation {
     }
 
     /** Reports, once per position, that the follower has all records before it. */
-    private void count(Position position, Partition partition, PartitionView view) {
+    private void reportFollowerProgress(
+            Position position, Partition partition, PartitionView view) {
         if (position.markReported()) {
             reader.replicaRead(position.requested).reportProgress(partition, view);
         }
@@ -311,8 +314,8 @@ final class FetchOperation {
         }
         Outcome outcome;
         synchronized (session) {
-            Outcome ofGrown = read(session.takeGrown());
-            if (!ofGrown.mustRespond && ofGrown.bytes == 0) {
+            Outcome grownOutcome = read(session.takeGrown());
+            if (!grownOutcome.mustRespond && grownOutcome.bytes == 0) {
                 return;
             }
             // Together with the other partitions, there may be enough data.
@@ -345,7 +348,7 @@ final class FetchOperation {
         var response = new FetchResponseData().setSessionId(session.id());
         synchronized (session) {
             outcome.data.forEach((position, data) -> {
-                count(position, data);
+                recordTraffic(position, data);
                 boolean hasUpdate = hasUpdate(position, data);
                 position.markSent(data);
                 if (exchange.version() < CURRENT_LEADER_FROM) {
@@ -362,7 +365,7 @@ final class FetchOperation {
         exchange.respond(response);
     }
 
-    private void count(Position position, PartitionData data) {
+    private void recordTraffic(Position position, PartitionData data) {
         Partition partition = find(position.key);
         if (partition == null) {
             return;

@@ -177,7 +177,7 @@ final class FetchSession {
      * Rechecks all partitions when the client's permissions have changed, so that it gets an error
      * for a partition that it may no longer read even if that partition is idle.
      */
-    void readWith(Access access) {
+    void recheckIfAccessChanged(Access access) {
         if (permissions != null && permissions != access) {
             toCheck.putAll(positions);
         }

@@ -13,7 +13,8 @@ final class FetchWatch {
 
     private final Runnable onGrown;
     private final Runnable wake = this::wake;
-    private final AtomicReference<@Nullable PendingFetches> at = new AtomicReference<>();
+    private final AtomicReference<@Nullable PendingFetches> registeredWith =
+            new AtomicReference<>();
 
     /**
      * @param onGrown called on the partition's loop, so it must be fast
@@ -24,20 +25,20 @@ final class FetchWatch {
 
     /** Registers unless already registered. Call before the read that may find nothing. */
     void register(PendingFetches waiting) {
-        if (at.compareAndSet(null, waiting)) {
+        if (registeredWith.compareAndSet(null, waiting)) {
             waiting.add(wake);
         }
     }
 
     void unregister() {
-        PendingFetches waiting = at.getAndSet(null);
+        PendingFetches waiting = registeredWith.getAndSet(null);
         if (waiting != null) {
             waiting.remove(wake);
         }
     }
 
     private void wake() {
-        at.set(null);
+        registeredWith.set(null);
         onGrown.run();
     }
 }

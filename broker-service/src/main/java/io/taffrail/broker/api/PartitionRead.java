@@ -109,7 +109,7 @@ final class PartitionRead {
         return switch (read.validate(view, isReplica(partition, reader.replicaId()))) {
             case Rejected rejected -> reject(data, partition, error(rejected.comparison()));
             case Diverges diverges -> diverge(describe(data, view), diverges.leaderEpochEnd());
-            case Matches agrees -> {
+            case Matches matches -> {
                 onLogMatched.accept(partition, view);
                 yield slice(
                         describe(data, view),
@@ -117,7 +117,7 @@ final class PartitionRead {
                         view,
                         requested,
                         maxBytes,
-                        agrees.maxOffset(),
+                        matches.maxOffset(),
                         minOneBatch,
                         reader);
             }

@@ -111,7 +111,7 @@ final class ProduceHandler implements ApiHandler {
                         ? partitions.find(WireIds.java(topic.topicId()), data.index())
                         : partitions.find(topic.name(), data.index());
         if (partition == null) {
-            operation.reject(partitionResponse, absent(byId, topic, data.index()));
+            operation.reject(partitionResponse, notFound(byId, topic, data.index()));
             return;
         }
         ByteBuffer records =
@@ -139,9 +139,9 @@ final class ProduceHandler implements ApiHandler {
                                     + ": commit offsets through the consumer group instead"));
             return;
         }
-        Rejection reserved = partitions.writeRejection(partition, exchange::isFromNode);
-        if (reserved != null) {
-            operation.reject(partitionResponse, reserved);
+        Rejection writeRejection = partitions.writeRejection(partition, exchange::isFromNode);
+        if (writeRejection != null) {
+            operation.reject(partitionResponse, writeRejection);
             return;
         }
         boolean isTransactional = isTransactional(records);
@@ -211,7 +211,10 @@ final class ProduceHandler implements ApiHandler {
                         exchange.asWriteSource()));
     }
 
-    /** With acks=0, the connection's next request of another type still waits for the write. */
+    /**
+     * Treats acks=0 as acks=1, so that the connection's next request of another type waits for the
+     * write.
+     */
     private static Acks acksOf(ProduceRequestData request) {
         return request.acks() == ALL ? Acks.ALL : Acks.LEADER;
     }
@@ -231,7 +234,7 @@ final class ProduceHandler implements ApiHandler {
     }
 
     /** The error for a partition that is not on this broker. */
-    private Rejection absent(boolean byId, TopicProduceData topic, int index) {
+    private Rejection notFound(boolean byId, TopicProduceData topic, int index) {
         return byId
                 ? new Rejection(
                         partitions.notFoundError(WireIds.java(topic.topicId()), index),
@@ -253,7 +256,7 @@ final class ProduceHandler implements ApiHandler {
         // Starts at one for the handler itself, so that an early result cannot complete the
         // request.
         private final AtomicInteger openParts = new AtomicInteger(1);
-        private final RecordErrorLimit faults = new RecordErrorLimit();
+        private final RecordErrorLimit recordErrorLimit = new RecordErrorLimit();
         private volatile boolean failed;
 
         ProduceOperation(Exchange exchange, ProduceRequestData request) {
@@ -284,20 +287,20 @@ final class ProduceHandler implements ApiHandler {
             return partitionResponse;
         }
 
-        void rejectAll(Rejection rejected) {
+        void rejectAll(Rejection rejection) {
             for (TopicProduceData topic : request.topicData()) {
                 for (PartitionProduceData data : topic.partitionData()) {
-                    reject(addPartitionResponse(topic, data), rejected);
+                    reject(addPartitionResponse(topic, data), rejection);
                 }
             }
             onPartDone();
         }
 
-        void reject(PartitionProduceResponse partitionResponse, Rejection rejected) {
+        void reject(PartitionProduceResponse partitionResponse, Rejection rejection) {
             failed = true;
             partitionResponse
-                    .setErrorCode(ErrorTable.code(rejected.reason()))
-                    .setErrorMessage(rejected.message());
+                    .setErrorCode(ErrorTable.code(rejection.reason()))
+                    .setErrorMessage(rejection.message());
         }
 
         private static void addRecordErrors(
@@ -329,10 +332,10 @@ final class ProduceHandler implements ApiHandler {
                                 .setLogAppendTimeMs(appended.logAppendTimeMs())
                                 .setLogStartOffset(appended.logStartOffset());
                 case Rejected rejected -> {
-                    Rejected described = faults.limit(rejected);
-                    reject(partitionResponse, described.rejected());
+                    Rejected limited = recordErrorLimit.limit(rejected);
+                    reject(partitionResponse, limited.rejected());
                     rejections.record(partition.id().topic(), rejected.rejected());
-                    addRecordErrors(partitionResponse, described.records());
+                    addRecordErrors(partitionResponse, limited.records());
                     if (rejected.rejected().reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
                         setCurrentLeader(partitionResponse, partition);
                     }
@@ -347,15 +350,15 @@ final class ProduceHandler implements ApiHandler {
                 return;
             }
             MetadataImage image = images.get();
-            PartitionImage now =
+            PartitionImage assigned =
                     image.partition(partition.id().topicId(), partition.id().partition());
-            var leader = now == null ? null : image.node(now.leader());
+            var leader = assigned == null ? null : image.node(assigned.leader());
             var endpoint = leader == null ? null : Listeners.endpoint(leader, exchange.listener());
-            if (now != null && leader != null && endpoint != null) {
+            if (assigned != null && leader != null && endpoint != null) {
                 partitionResponse.setCurrentLeader(
                         new LeaderIdAndEpoch()
-                                .setLeaderId(now.leader())
-                                .setLeaderEpoch(now.leaderEpoch()));
+                                .setLeaderId(assigned.leader())
+                                .setLeaderEpoch(assigned.leaderEpoch()));
                 synchronized (response) {
                     addEndpoint(leader.id(), endpoint.host(), endpoint.port(), leader.rack());
                 }

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The broker's timers. They are recorded on the hot path and must be cheap. Values that can be
- * computed at scrape time are in {@link BrokerScrape}.
+ * The broker's timers and gauges. The timers are recorded on the hot path and must be cheap. Values
+ * that can be computed at scrape time are in {@link BrokerScrape}.
  */
 final class BrokerMetrics implements DiskObserver {
 

@@ -33,7 +33,7 @@ final class LeaderAppends {
     private final Clock clock;
     private final TopicTraffic traffic;
     private final DiskObserver disk;
-    private final LeaderContext lead;
+    private final LeaderContext leader;
     private final PendingAcks pendingAcksAll = new PendingAcks();
     private final PendingAcks pendingAcksLeader = new PendingAcks();
     private final ReplicationBacklog backlog = new ReplicationBacklog();
@@ -44,8 +44,8 @@ final class LeaderAppends {
     private final SchemaWaits schemaWaits;
 
     /**
-     * Batches that were rejected for an unavailable log or too few replicas. Later batches of the
-     * same producers must not overtake them.
+     * The headers of batches that were rejected for an unavailable log or too few replicas. Later
+     * batches of the same producers must not overtake them.
      */
     private final List<AppendRequest> rejectedHeaders = new ArrayList<>();
 
@@ -58,7 +58,7 @@ final class LeaderAppends {
         LeaderAccess access();
 
         /** Whether the log is being recovered. If so, {@code retry} runs afterwards. */
-        boolean defers(Runnable retry);
+        boolean defersForRecovery(Runnable retry);
 
         /** The follower that writes must wait for, or -1. */
         int slowFollower(boolean hasBacklog);
@@ -80,13 +80,13 @@ final class LeaderAppends {
             PartitionPorts ports,
             TopicTraffic traffic,
             Loop loop,
-            LeaderContext lead) {
+            LeaderContext leader) {
         this.id = id;
         this.loop = loop;
         this.clock = ports.clock();
         this.traffic = traffic;
         this.disk = ports.disk();
-        this.lead = lead;
+        this.leader = leader;
         this.timeouts = new AckTimeouts(id, loop, clock, pendingAcksAll);
         this.followerWait = new FollowerWait(id, clock, traffic);
         this.earlyAppends = new EarlyAppends(ports.refreshMetadata(), loop, this::append);
@@ -107,7 +107,7 @@ final class LeaderAppends {
     }
 
     private void processPending() {
-        if (lead.defers(this::processPending)) {
+        if (leader.defersForRecovery(this::processPending)) {
             return;
         }
         if (waitsForFollower()) {
@@ -116,7 +116,7 @@ final class LeaderAppends {
             }
             return;
         }
-        int count = ReplicationBacklog.turnSize(pending, lead.recompresses());
+        int count = ReplicationBacklog.appendsPerIteration(pending, leader.recompresses());
         boolean hasMore = count < pending.size();
         List<PendingAppend> batch = hasMore ? pending.subList(0, count) : pending;
         pending =
@@ -134,7 +134,7 @@ final class LeaderAppends {
     }
 
     private boolean waitsForFollower() {
-        int follower = lead.slowFollower(backlog.isLarge());
+        int follower = leader.slowFollower(backlog.isLarge());
         if (follower < 0) {
             return false;
         }
@@ -148,18 +148,18 @@ final class LeaderAppends {
     }
 
     private void respondWhenCaughtUp() {
-        boolean isOutrunning = lead.slowFollower(backlog.isLarge()) >= 0;
-        lead.setOutrunning(isOutrunning);
+        boolean isOutrunning = leader.slowFollower(backlog.isLarge()) >= 0;
+        leader.setOutrunning(isOutrunning);
         if (isOutrunning) {
             loop.schedule(PACE_CHECK_MS, this::respondWhenCaughtUp);
         } else {
             followerWait.end();
-            lead.acknowledge();
+            leader.acknowledge();
         }
     }
 
     private void append(List<PendingAppend> batch) {
-        switch (lead.access()) {
+        switch (leader.access()) {
             case LeaderAccess.Granted(LeaderState state, PartitionLog log) -> {
                 if (!rejectedHeaders.isEmpty()) {
                     log.onRejected(rejectedHeaders);
@@ -171,18 +171,18 @@ final class LeaderAppends {
                     backlog.onWritten(
                             log.view().endOffset(), log.view().sizeInBytes() - bytesBefore);
                 }
-                lead.onWritten(state, log);
+                leader.onWritten(state, log);
             }
             case LeaderAccess.NotLeading(Rejection rejection) ->
                     rejectUnlessEarly(batch, rejection);
             case LeaderAccess.Unavailable(Rejection rejection) -> {
-                batch.forEach(append -> remember(append.request()));
+                batch.forEach(append -> rememberRejected(append.request()));
                 reject(batch, rejection);
             }
         }
     }
 
-    private void remember(AppendRequest request) {
+    private void rememberRejected(AppendRequest request) {
         ByteBuffer batch = request.batches();
         int size = BatchHeader.SIZE_BYTES;
         if (batch.remaining() >= size
@@ -204,10 +204,10 @@ final class LeaderAppends {
      * leader.
      */
     private void rejectUnlessEarly(List<PendingAppend> batch, Rejection rejection) {
-        boolean mayHelp =
+        boolean mayRefreshHelp =
                 rejection.reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER
                         && !earlyAppends.isRefreshed();
-        if (mayHelp) {
+        if (mayRefreshHelp) {
             earlyAppends.hold(batch);
         } else {
             reject(batch, rejection);
@@ -264,7 +264,7 @@ final class LeaderAppends {
         long beganNs = clock.nanoTime();
         AppendResult[] results = log.appendAll(requests, state.leaderEpoch(), clock.nowMs());
         disk.onAppended(clock.nanoTime() - beganNs);
-        count(batch.size(), admitted, sizes, results);
+        recordTraffic(batch.size(), admitted, sizes, results);
         for (int i = 0; i < results.length; i++) {
             PendingAppend append = admitted.get(i);
             ProducerTransaction transaction = append.transaction();
@@ -312,7 +312,7 @@ final class LeaderAppends {
         List<PendingAppend> admitted = new ArrayList<>(batch.size());
         for (PendingAppend append : batch) {
             if (append.acks() == Acks.ALL) {
-                remember(append.request());
+                rememberRejected(append.request());
                 append.release().run();
                 append.onResult().accept(new Rejected(tooFew));
             } else {
@@ -340,7 +340,7 @@ final class LeaderAppends {
         }
     }
 
-    private void count(
+    private void recordTraffic(
             int requested, List<PendingAppend> appends, int[] sizes, AppendResult[] results) {
         long records = 0;
         long bytes = 0;

@@ -20,14 +20,15 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The leader's side of a partition: accepts appends, acknowledges replicated records, proposes ISR
  * changes, and rejects clients while another broker may be the leader. {@link FollowerAppends} is
- * its counterpart. Confined to the partition's loop, except for {@link #append}.
+ * its counterpart. Confined to the partition's loop, except for {@link #append} and {@link
+ * #followerLags}.
  */
 final class Leadership implements LeaderAppends.LeaderContext {
 
     private final PartitionPorts ports;
     private final LogFlush flush;
     private final Partition partition;
-    private final StaleLeaderCheck doubt;
+    private final StaleLeaderCheck staleLeaderCheck;
     private final LeaderAppends appends;
     private final PendingDeletions deletions;
     private final IsrNegotiation isr;
@@ -40,7 +41,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
         this.ports = partition.ports();
         this.flush = flush;
         this.isQueueState = id.topic().equals(QueueStateTopic.NAME);
-        this.doubt = new StaleLeaderCheck(id, ports, loop);
+        this.staleLeaderCheck = new StaleLeaderCheck(id, ports, loop);
         this.appends = new LeaderAppends(id, ports, partition.traffic(), loop, this);
         this.deletions = new PendingDeletions(id, loop);
         this.isr = new IsrNegotiation(id, ports, loop, this::onAdvanced);
@@ -65,7 +66,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
 
     /** Moves the log start offset, and completes {@code done} when that is replicated. */
     void deleteRecordsBefore(long offset, long timeoutMs, CompletableFuture<RecordsDeleted> done) {
-        if (defers(() -> deleteRecordsBefore(offset, timeoutMs, done))) {
+        if (defersForRecovery(() -> deleteRecordsBefore(offset, timeoutMs, done))) {
             return;
         }
         switch (access()) {
@@ -86,7 +87,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
     @Override
     public LeaderAccess access() {
         LeaderAccess access = partition.leaderAccess();
-        Rejection rejection = access instanceof Unavailable ? null : doubt.rejection();
+        Rejection rejection = access instanceof Unavailable ? null : staleLeaderCheck.rejection();
         return rejection == null ? access : new Unavailable(rejection);
     }
 
@@ -113,7 +114,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
     }
 
     @Override
-    public boolean defers(Runnable retry) {
+    public boolean defersForRecovery(Runnable retry) {
         return partition.assigned().leader() == ports.localId()
                 && partition.defersForRecovery(retry);
     }
@@ -148,7 +149,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
             return;
         }
         partition.publish();
-        Rejection rejection = doubt.rejection();
+        Rejection rejection = staleLeaderCheck.rejection();
         if (rejection == null) {
             appends.acknowledge(state.highWatermark(), log.durableOffset());
             deletions.acknowledge(state, log);
@@ -186,7 +187,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
 
     /** Records that a follower has all records before the offset on disk. */
     void onFollowerFetch(LeaderState state, ReplicaRead read) {
-        if (doubt.isIsolated()) {
+        if (staleLeaderCheck.isIsolated()) {
             checkIsolation();
         }
         isr.onFollowerFetch(state, read);
@@ -197,8 +198,8 @@ final class Leadership implements LeaderAppends.LeaderContext {
      * Checks whether this leader has probably been replaced, and if so fails the pending requests.
      */
     void checkIsolation() {
-        if (doubt.check(partition.role())) {
-            Rejection rejection = doubt.rejection();
+        if (staleLeaderCheck.check(partition.role())) {
+            Rejection rejection = staleLeaderCheck.rejection();
             if (rejection != null) {
                 failAll(rejection);
             }
@@ -215,7 +216,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
 
     /** Whether the last check found the leader isolated. */
     boolean isIsolated() {
-        return doubt.isIsolated();
+        return staleLeaderCheck.isIsolated();
     }
 
     /** The lag of each follower by broker ID. Thread-safe; runs on the loop. */
@@ -224,13 +225,13 @@ final class Leadership implements LeaderAppends.LeaderContext {
     }
 
     /** Called when the partition's role has changed. */
-    void onRole() {
+    void onRoleChanged() {
         PartitionLog log = partition.log();
         if (log != null && partition.role() instanceof Leader leader) {
             // An earlier leader may have acknowledged this log start offset.
             leader.state().requireLogStartOffset(log.view().logStartOffset(), ports.stopwatchMs());
         }
-        doubt.check(partition.role());
+        staleLeaderCheck.check(partition.role());
     }
 
     /** Fails the pending requests of the ending epoch with the given reason. */

@@ -38,14 +38,14 @@ public final class Partition {
     private final LogOpening opening;
     private final PublishedView published = new PublishedView();
     private final TopicTraffic traffic;
-    private final Leadership leading;
-    private final FollowerAppends following;
+    private final Leadership leadership;
+    private final FollowerAppends followerAppends;
 
     private final LogFlush flush;
     private final ReplicaRepair repair;
 
     private final PartitionCompaction compacting;
-    private final CoalescedWork<PartitionView> viewing = new CoalescedWork<>();
+    private final CoalescedWork<PartitionView> pendingOpen = new CoalescedWork<>();
     private final ReplicaCheck check;
 
     // Owned by the loop.
@@ -73,8 +73,8 @@ public final class Partition {
         this.traffic = ports.traffic().of(id.topic());
         this.flush = new LogFlush(ports.store(), loop, this::onSynced);
         this.check = new ReplicaCheck(this);
-        this.following = new FollowerAppends(id, ports.clock(), flush, traffic, check);
-        this.leading = new Leadership(this, flush);
+        this.followerAppends = new FollowerAppends(id, ports.clock(), flush, traffic, check);
+        this.leadership = new Leadership(this, flush);
         this.repair = new ReplicaRepair(this);
         this.compacting = new PartitionCompaction(this);
         compacting.configure(config);
@@ -102,12 +102,12 @@ public final class Partition {
 
     /** This follower's lag; null on the leader or if unknown. Thread-safe. */
     public @Nullable ReplicaLag replicaLag() {
-        return following.lag();
+        return followerAppends.lag();
     }
 
     /** The lag of each follower by broker ID; opens no log. Thread-safe; runs on the loop. */
     public CompletableFuture<Map<Integer, FollowerLag>> followerLags() {
-        return leading.followerLags();
+        return leadership.followerLags();
     }
 
     /** The fetches that wait for the high watermark to advance. Thread-safe. */
@@ -128,7 +128,7 @@ public final class Partition {
 
     /** Concurrent callers share one query. */
     private CompletableFuture<PartitionView> openAndPublish() {
-        return viewing.join(() -> query(this::publish));
+        return pendingOpen.join(() -> query(this::publish));
     }
 
     private <T> CompletableFuture<T> query(Function<PartitionLog, T> query) {
@@ -149,7 +149,7 @@ public final class Partition {
 
     /** Appends in call order. Thread-safe; the result is delivered on the loop. */
     public void append(PendingAppend append) {
-        leading.append(append);
+        leadership.append(append);
     }
 
     /** Assumes the role that the controller assigned. Call on the loop. */
@@ -164,18 +164,18 @@ public final class Partition {
             log.configure(newConfig);
         }
         if (role instanceof Leader leader && isSameEpoch) {
-            leading.onChanged(leader.state(), image, minInSyncReplicas);
+            leadership.onChanged(leader.state(), image, minInSyncReplicas);
             if (wasRestoring != newConfig.isRestoring()) {
                 publish();
             }
         } else if (!isSameEpoch && !(role instanceof Offline)) {
             // A leader change does not bring a partition on a failed disk back online.
-            leading.end(
+            leadership.end(
                     new Rejection(
                             ErrorCode.NOT_LEADER_OR_FOLLOWER,
                             "the leader of %s changed in epoch %d"
                                     .formatted(id, image.leaderEpoch())));
-            following.end();
+            followerAppends.end();
             takeRole();
             updateFetchers();
         }
@@ -205,11 +205,11 @@ public final class Partition {
         }
         long highWatermark = opening.knownHighWatermark(published.view(), opened.view());
         role = ReplicaRole.of(ports, assigned, opened, highWatermark, minInSyncReplicas);
-        leading.onRole();
+        leadership.onRoleChanged();
         switch (role) {
             case Leader leader -> flush.onAppended(opened);
             case Follower _, Offline _, Unopened _ ->
-                    following.begin(highWatermark, assigned.leader());
+                    followerAppends.begin(highWatermark, assigned.leader());
         }
         publish();
     }
@@ -287,10 +287,10 @@ public final class Partition {
             return;
         }
         if (role instanceof Leader leader) {
-            leading.onDurable(leader.state(), opened);
+            leadership.onDurable(leader.state(), opened);
         } else {
             publish();
-            following.onSynced(opened);
+            followerAppends.onSynced(opened);
         }
     }
 
@@ -314,12 +314,12 @@ public final class Partition {
         opened.replicatedUpTo(
                 role instanceof Leader leader
                         ? leader.state().highWatermark()
-                        : following.highWatermark());
+                        : followerAppends.highWatermark());
         return published.publish(
                 opened.view(),
                 role,
-                following.highWatermark(),
-                leading.isIsolated(),
+                followerAppends.highWatermark(),
+                leadership.isIsolated(),
                 config.isRestoring());
     }
 
@@ -348,14 +348,14 @@ public final class Partition {
     public void onFollowerFetch(int leaderEpoch, ReplicaRead read) {
         loop.execute(() -> {
             if (role instanceof Leader leader && leader.state().leaderEpoch() == leaderEpoch) {
-                leading.onFollowerFetch(leader.state(), read);
+                leadership.onFollowerFetch(leader.state(), read);
             }
         });
     }
 
     /** The leader's side of the partition. Call on the loop. */
-    Leadership leading() {
-        return leading;
+    Leadership leadership() {
+        return leadership;
     }
 
     /** Opens the log and returns the next fetch position once it is durable. Thread-safe. */
@@ -373,7 +373,7 @@ public final class Partition {
         if (!follows(leaderEpoch)) {
             done.complete(new FollowResult.NotFollowing());
         } else if (!defersForRecovery(retry)) {
-            following.reportPosition(openLog(), done);
+            followerAppends.reportPosition(openLog(), done);
         }
     }
 
@@ -387,7 +387,7 @@ public final class Partition {
             if (log == null || !follows(leaderEpoch)) {
                 done.complete(new FollowResult.NotFollowing());
             } else {
-                following.apply(log, response, done);
+                followerAppends.apply(log, response, done);
                 publish();
             }
         });
@@ -409,9 +409,9 @@ public final class Partition {
     void goOffline(Rejection reason) {
         check.onDiskFailed();
         role = new Offline(reason);
-        leading.onRole();
-        leading.end(reason);
-        following.end();
+        leadership.onRoleChanged();
+        leadership.end(reason);
+        followerAppends.end();
         publish();
         updateFetchers();
         published.wakeAll();
@@ -432,7 +432,7 @@ public final class Partition {
      */
     public CompletableFuture<RecordsDeleted> deleteRecordsBefore(long offset, long timeoutMs) {
         var deleting = new CompletableFuture<RecordsDeleted>();
-        loop.execute(() -> leading.deleteRecordsBefore(offset, timeoutMs, deleting));
+        loop.execute(() -> leadership.deleteRecordsBefore(offset, timeoutMs, deleting));
         return deleting;
     }
 
@@ -453,6 +453,7 @@ public final class Partition {
             }
             opened = openLog();
         } catch (IOException e) {
+            // Called only to log the failure.
             opening.rejection(e);
             return;
         }
@@ -509,12 +510,12 @@ public final class Partition {
 
     /** Releases the log, which is about to be replaced. Call on the loop. */
     void forgetLog() {
-        leading.end(new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " gets a new log"));
+        leadership.end(new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " gets a new log"));
         flush.cancel();
         role = new Unopened();
         log = null;
         published.clear();
-        leading.onRole();
+        leadership.onRoleChanged();
     }
 
     private @Nullable PartitionLog end(String why) {

@@ -406,12 +406,12 @@ public final class Partitions {
 
     /** Makes every leader check for lagging followers. Thread-safe. */
     public void checkIsrs() {
-        onLeaders(partition -> partition.leading().checkIsr());
+        onLeaders(partition -> partition.leadership().checkIsr());
     }
 
     /** Makes every leader check whether it has probably been replaced. Thread-safe. */
     public void checkDoubts() {
-        onLeaders(partition -> partition.leading().checkIsolation());
+        onLeaders(partition -> partition.leadership().checkIsolation());
     }
 
     private void onLeaders(Consumer<Partition> check) {

@@ -37,7 +37,7 @@ final class PendingAcks {
 
     /** Fails the appends that have timed out; their records stay in the log. */
     void expire(long nowNs, Rejection timeout) {
-        // A duplicate may be queued behind a later deadline, so the queue is not in deadline order.
+        // Requests have different timeouts, so the queue is not in deadline order.
         waiting.removeIf(entry -> {
             boolean isExpired = entry.append().deadlineNs() - nowNs <= 0;
             if (isExpired) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param onResult called once on the partition's loop, unless the precondition fails
  * @param precondition evaluated before the write; null if none
  * @param transaction null unless the batch is transactional
+ * @param source the request that holds the memory of the batches
  */
 public record PendingAppend(
         AppendRequest request,

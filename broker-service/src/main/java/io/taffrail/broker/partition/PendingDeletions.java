@@ -50,9 +50,9 @@ final class PendingDeletions {
             long timeoutMs,
             CompletableFuture<RecordsDeleted> done) {
         long wanted = offset == -1 ? state.highWatermark() : offset;
-        Rejection rejected = rejection(state, log, wanted);
-        if (rejected != null) {
-            done.complete(new RecordsDeleted.Failed(rejected));
+        Rejection rejection = rejection(state, log, wanted);
+        if (rejection != null) {
+            done.complete(new RecordsDeleted.Failed(rejection));
             return false;
         }
         log.deleteRecordsBefore(wanted);

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class PendingFetches {
 
     private final ConcurrentLinkedQueue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-    private volatile boolean markHasReaders;
+    private volatile boolean hasReaders;
 
     /**
      * @param wake called on the partition's loop, so it must be fast
@@ -25,7 +25,7 @@ public final class PendingFetches {
 
     /** Records that consumers were redirected to the followers that wait here. */
     public void markHasReaders() {
-        markHasReaders = true;
+        hasReaders = true;
     }
 
     /**
@@ -33,7 +33,7 @@ public final class PendingFetches {
      * immediately. That costs one additional request per advance.
      */
     public boolean hasReaders() {
-        return markHasReaders;
+        return hasReaders;
     }
 
     void wakeAll() {

@@ -89,7 +89,7 @@ public record ReplicaRead(
             return null;
         }
         var end = view.log().endOffsetFor(lastFetchedEpoch);
-        boolean agrees = end.endOffset() >= fetchOffset && end.epoch() >= lastFetchedEpoch;
-        return agrees ? null : new EpochEnd(end.epoch(), end.endOffset());
+        boolean matches = end.endOffset() >= fetchOffset && end.epoch() >= lastFetchedEpoch;
+        return matches ? null : new EpochEnd(end.epoch(), end.endOffset());
     }
 }

@@ -14,10 +14,10 @@ final class ReplicationBacklog {
      * The backlog is checked between loop iterations, so one iteration must add only a fraction of
      * the limit.
      */
-    private static final long TURN_BYTES = LARGE_BYTES / 4;
+    private static final long ITERATION_BYTES = LARGE_BYTES / 4;
 
     /** The stored size of a batch that the broker recompresses is unknown in advance. */
-    private static final int TURN_RECOMPRESSED_MAX = 4;
+    private static final int ITERATION_RECOMPRESSED_MAX = 4;
 
     private final Queue<Step> steps = new ArrayDeque<>(0);
     private long bytesInSteps;
@@ -26,10 +26,13 @@ final class ReplicationBacklog {
     private record Step(long endOffset, long bytes) {}
 
     /** How many of the waiting appends to write in one loop iteration; at least one. */
-    static int turnSize(List<PendingAppend> waiting, boolean recompresses) {
-        int limit = recompresses ? Math.min(waiting.size(), TURN_RECOMPRESSED_MAX) : waiting.size();
+    static int appendsPerIteration(List<PendingAppend> waiting, boolean recompresses) {
+        int limit =
+                recompresses
+                        ? Math.min(waiting.size(), ITERATION_RECOMPRESSED_MAX)
+                        : waiting.size();
         int count = 0;
-        for (long bytes = 0; count < limit && bytes < TURN_BYTES; count++) {
+        for (long bytes = 0; count < limit && bytes < ITERATION_BYTES; count++) {
             bytes += waiting.get(count).sizeInBytes();
         }
         return count;

@@ -49,13 +49,13 @@ final class Queue {
     private final Runnable wake = this::wake;
     private SharePartition state;
     private PartitionView view;
-    private Totals counted;
+    private Totals reportedTotals;
 
     private long fetchedMs;
-    private int purgeAt;
+    private int purgeThreshold;
     private boolean isWatching;
     private boolean isScanning;
-    private boolean isReordering;
+    private boolean isOrderingChanged;
     private boolean isDeleted;
     private boolean isClosed;
 
@@ -74,7 +74,7 @@ final class Queue {
         this.deadLetters = new DeadLetters(queues, this);
         this.timer = new EarliestTimer(partition.loop(), this::step);
         this.state = restored(stored);
-        this.counted = state.totals();
+        this.reportedTotals = state.totals();
     }
 
     private SharePartition restored(Snapshot stored) {
@@ -111,16 +111,16 @@ final class Queue {
     boolean refresh() {
         PartitionView now = partition.view();
         QueueSettings settings = queues.settings(key.group());
-        isReordering = settings.isOrdered() != state.settings().isOrdered();
+        isOrderingChanged = settings.isOrdered() != state.settings().isOrdered();
         if (isClosed
                 || now == null
                 || !QueueStateLoad.leads(now, leaderEpoch)
-                || (isReordering && writes.isIdle())) {
+                || (isOrderingChanged && writes.isIdle())) {
             close();
             return false;
         }
         view = now;
-        if (!isReordering) {
+        if (!isOrderingChanged) {
             state.configure(settings);
         }
         state.expire(ports.stopwatchMs());
@@ -178,8 +178,8 @@ final class Queue {
     private void noteChange() {
         if (state.takeChange()) {
             writes.onChange();
-            queues.count(state.totals().minus(counted));
-            counted = state.totals();
+            queues.count(state.totals().minus(reportedTotals));
+            reportedTotals = state.totals();
         }
     }
 
@@ -231,18 +231,18 @@ final class Queue {
         long nowMs = ports.stopwatchMs();
         fetchedMs = nowMs;
         if (fetch.isFromMember) {
-            lastFetchMs.putLast(fetch.demand.holder(), nowMs);
+            lastFetchMs.putLast(fetch.options.holder(), nowMs);
         }
         while (!lastFetchMs.isEmpty()
                 && nowMs - lastFetchMs.firstEntry().getValue() > state.settings().lockMs()) {
             lastFetchMs.pollFirstEntry();
         }
-        if (waiting.size() > purgeAt) {
+        if (waiting.size() > purgeThreshold) {
             waiting.removeIf(each -> each.remaining() == null);
-            purgeAt = 2 * waiting.size();
+            purgeThreshold = 2 * waiting.size();
         }
         Rejection failure = writes.failure();
-        if (failure != null && !fetch.isFromMember && fetch.demand.recordsMax() > 0) {
+        if (failure != null && !fetch.isFromMember && fetch.options.recordsMax() > 0) {
             fetch.fail(key, failure);
         }
         waiting.add(fetch);
@@ -252,15 +252,15 @@ final class Queue {
 
     /** Returns false if the fetch must keep waiting. */
     private boolean serve(QueueFetch fetch) {
-        AcquireOptions demand = fetch.remaining();
-        if (demand == null) {
+        AcquireOptions options = fetch.remaining();
+        if (options == null) {
             return true;
         }
         // A change of the ordering reloads the queue once its writes are done.
-        if (isReordering || !state.canAcquire() || writes.failure() != null) {
+        if (isOrderingChanged || !state.canAcquire() || writes.failure() != null) {
             return false;
         }
-        WorkerLocks worker = demand.worker();
+        WorkerLocks worker = options.worker();
         if (worker != null && !state.admits(worker, ports.stopwatchMs())) {
             return true;
         }
@@ -272,14 +272,14 @@ final class Queue {
             if (scan.prepare(
                     settings.isOrdered()
                             ? Math.clamp(
-                                    (long) demand.recordsMax() * members, 1, settings.locksMax())
+                                    (long) options.recordsMax() * members, 1, settings.locksMax())
                             : 1)) {
-                if (demand.recordsMax() == 0) {
+                if (options.recordsMax() == 0) {
                     fetch.expire();
                     return true;
                 }
-                delivery = new QueueDelivery(state.begin(demand, members), new ArrayList<>());
-                scan.collect(delivery, demand.bytesMax(), demand.equals(fetch.demand));
+                delivery = new QueueDelivery(state.begin(options, members), new ArrayList<>());
+                scan.collect(delivery, options.bytesMax(), options.equals(fetch.options));
             }
         } catch (IOException e) {
             Rejection error = onUnreadable(e);
@@ -294,9 +294,9 @@ final class Queue {
                 timer.at(ports.stopwatchMs(), ports.stopwatchMs());
             }
             // The next waiting fetch may acquire the records that this worker skipped.
-            return !demand.equals(fetch.demand) || (worker != null && !isScanning);
+            return !options.equals(fetch.options) || (worker != null && !isScanning);
         }
-        deliver(fetch, demand, delivery);
+        deliver(fetch, options, delivery);
         return true;
     }
 
@@ -307,9 +307,9 @@ final class Queue {
                 partition.id() + " cannot be read: " + e.getMessage());
     }
 
-    private void deliver(QueueFetch fetch, AcquireOptions demand, QueueDelivery delivery) {
-        if (!fetch.offer(demand, delivery)) {
-            returnUndelivered(demand.holder(), delivery);
+    private void deliver(QueueFetch fetch, AcquireOptions options, QueueDelivery delivery) {
+        if (!fetch.offer(options, delivery)) {
+            returnUndelivered(options.holder(), delivery);
             return;
         }
         Consumer<@Nullable Rejection> confirm =
@@ -318,7 +318,7 @@ final class Queue {
                         queues.countDelivered(delivery.acquired().records());
                         partition.traffic().onFetched(false, false, delivery.sizeBytes());
                     } else {
-                        returnUndelivered(demand.holder(), delivery);
+                        returnUndelivered(options.holder(), delivery);
                     }
                     fetch.confirm(
                             new QueueFetch.Result(key, error == null ? delivery : null, error));
@@ -326,7 +326,7 @@ final class Queue {
         if (!writes.hasLease()) {
             writes.onChange();
             whenStored(confirm);
-        } else if (mustFollowStoredOutcomes()) {
+        } else if (mustReplicateBeforeDelivery()) {
             whenStored(confirm);
         } else {
             confirm.accept(null);
@@ -337,7 +337,7 @@ final class Queue {
      * An ordered queue replicates acknowledgements before it delivers. Otherwise a new leader could
      * redeliver a record after a later one with the same key.
      */
-    private boolean mustFollowStoredOutcomes() {
+    private boolean mustReplicateBeforeDelivery() {
         return state.settings().isOrdered();
     }
 
@@ -370,7 +370,7 @@ final class Queue {
                                 Math.max(offset, view.log().logStartOffset()),
                                 view.log().leaderEpochs(),
                                 ports.clock().nowMs()));
-        counted = state.totals();
+        reportedTotals = state.totals();
         writes.onChange();
         return QueueResult.DONE;
     }

@@ -19,7 +19,7 @@ public final class QueueFetch {
     public record Result(
             QueueKey key, @Nullable QueueDelivery delivery, @Nullable Rejection error) {}
 
-    final AcquireOptions demand;
+    final AcquireOptions options;
 
     /** Whether it comes from a group member, and so counts when locks are divided. */
     final boolean isFromMember;
@@ -29,7 +29,7 @@ public final class QueueFetch {
     private final List<Result> results = new ArrayList<>();
     private int records;
     private int bytes;
-    private int loading;
+    private int pendingVisits;
     private int unconfirmed;
     private boolean hasVisitedAll;
     private boolean hasLastAttempt;
@@ -37,11 +37,11 @@ public final class QueueFetch {
     private boolean isClosed;
 
     /**
-     * @param demand with 0 records, the fetch only waits until records are available
+     * @param options with 0 records, the fetch only waits until records are available
      */
-    public QueueFetch(Queues queues, AcquireOptions demand, boolean isFromMember) {
+    public QueueFetch(Queues queues, AcquireOptions options, boolean isFromMember) {
         this.queues = queues;
-        this.demand = demand;
+        this.options = options;
         this.isFromMember = isFromMember;
     }
 
@@ -53,10 +53,10 @@ public final class QueueFetch {
     private void visit(Iterator<QueueKey> keys) {
         while (keys.hasNext() && remaining() != null) {
             QueueKey key = keys.next();
-            update(() -> loading++);
-            Runnable visited = () -> update(() -> loading--);
+            update(() -> pendingVisits++);
+            Runnable visited = () -> update(() -> pendingVisits--);
             // A partition that must load its state does not delay the others.
-            boolean isPosted =
+            boolean isSubmitted =
                     queues.submit(
                             key,
                             isFromMember ? Creation.LATEST : Creation.NONE,
@@ -66,7 +66,7 @@ public final class QueueFetch {
                                 visited.run();
                             },
                             () -> visit(keys));
-            if (isPosted) {
+            if (isSubmitted) {
                 return;
             }
         }
@@ -83,18 +83,18 @@ public final class QueueFetch {
         if (isClosed
                 || hasLastAttempt
                 || (records > 0
-                        && (records >= demand.recordsMax() || bytes >= demand.bytesMax()))) {
+                        && (records >= options.recordsMax() || bytes >= options.bytesMax()))) {
             return null;
         }
         return records == 0
-                ? demand
+                ? options
                 : new AcquireOptions(
-                        demand.holder(),
-                        demand.recordsMax() - records,
-                        demand.isStrict(),
-                        demand.bytesMax() - bytes,
-                        demand.lockMs(),
-                        demand.worker());
+                        options.holder(),
+                        options.recordsMax() - records,
+                        options.isStrict(),
+                        options.bytesMax() - bytes,
+                        options.lockMs(),
+                        options.worker());
     }
 
     /**
@@ -131,7 +131,8 @@ public final class QueueFetch {
             change.run();
             isClosed |=
                     hasVisitedAll
-                            && (records > 0 || (loading == 0 && (isExpired || !results.isEmpty())));
+                            && (records > 0
+                                    || (pendingVisits == 0 && (isExpired || !results.isEmpty())));
             if (isClosed && unconfirmed == 0) {
                 finished = List.copyOf(results);
             }

@@ -41,8 +41,8 @@ public final class LeaderState {
     private long endOffset;
     private long durableEndOffset;
     private long highWatermark;
-    private long startOffset;
-    private long startMovedMs;
+    private long requiredStartOffset;
+    private long startOffsetRaisedMs;
     private long nextProposalMs = Long.MIN_VALUE;
     private boolean isOutrunning;
 
@@ -128,7 +128,7 @@ public final class LeaderState {
         return highWatermark;
     }
 
-    /** Applies a change of the topic's setting. */
+    /** Applies a change of the topic's setting, and returns whether the high watermark advanced. */
     public boolean onMinInSyncReplicas(int min, long nowMs) {
         minInSyncReplicas = min;
         return advance(nowMs);
@@ -147,9 +147,9 @@ public final class LeaderState {
      * deleted records. An ISR member has {@code replica.lag.time.max.ms} to reach it.
      */
     public void requireLogStartOffset(long offset, long nowMs) {
-        if (offset > startOffset) {
-            startOffset = offset;
-            startMovedMs = nowMs;
+        if (offset > requiredStartOffset) {
+            requiredStartOffset = offset;
+            startOffsetRaisedMs = nowMs;
         }
     }
 
@@ -218,7 +218,10 @@ public final class LeaderState {
         return advance(nowMs);
     }
 
-    /** Drops a rejected proposal, and delays the next one. */
+    /**
+     * Drops a rejected proposal and delays the next one. Returns whether the high watermark
+     * advanced.
+     */
     public boolean onProposalRejected(Proposal proposal, long nowMs, long pauseMs) {
         if (proposal.partitionEpoch() != isr.partitionEpoch()) {
             // Stale: the partition has changed since, and there may be another proposal.
@@ -294,7 +297,7 @@ public final class LeaderState {
         if (follower == null) {
             return false;
         }
-        boolean hasStart = follower.durableStartOffset() >= startOffset;
+        boolean hasStart = follower.durableStartOffset() >= requiredStartOffset;
         if (isr.decided().contains(id)) {
             long limitMs = lagMaxMs.getAsLong();
             boolean isOutrun = isOutrunning && follower.isCopying(endOffset, nowMs, limitMs / 2);
@@ -303,7 +306,7 @@ public final class LeaderState {
                             ? OUTRUN_FACTOR * Math.min(limitMs, Long.MAX_VALUE / OUTRUN_FACTOR)
                             : limitMs;
             return follower.isCaughtUpWithin(endOffset, nowMs, allowedMs)
-                    && (hasStart || nowMs - startMovedMs <= limitMs);
+                    && (hasStart || nowMs - startOffsetRaisedMs <= limitMs);
         }
         long followerEnd = follower.durableEndOffset();
         return hasStart
@@ -342,14 +345,14 @@ public final class LeaderState {
         for (var entry : followers.entrySet()) {
             FollowerProgress follower = entry.getValue();
             // A new replica may be throttled, so it must be much closer before writes wait for it.
-            long closeMs =
+            long joiningLagMaxMs =
                     lagMaxMs.getAsLong()
                             / (assigned.addingReplicas().contains(entry.getKey())
                                     ? PACE_DIVISOR
                                     : 1);
             boolean isCatchingUp =
                     follower.durableEndOffset() >= 0
-                            && follower.isCaughtUpWithin(endOffset, nowMs, closeMs)
+                            && follower.isCaughtUpWithin(endOffset, nowMs, joiningLagMaxMs)
                             && isActive.test(entry.getKey());
             // Waits for a follower that is about to join, or under load none could ever join.
             if (isr.mayContain(entry.getKey()) || isCatchingUp) {

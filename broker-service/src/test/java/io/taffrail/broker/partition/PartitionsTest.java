@@ -42,15 +42,15 @@ class PartitionsTest {
     @Test
     void aLeaderWhoseDiskFailedMustBeFencedWhileAnotherReplicaCouldLead() {
         nodeEpoch = 0;
-        MetadataImage leading = led(MetadataImage.EMPTY, 1);
-        partitions.follow(leading);
+        MetadataImage leadership = led(MetadataImage.EMPTY, 1);
+        partitions.follow(leadership);
         assertThat(partitions.leadsOfflinePartition()).isFalse();
         partitions.goOffline(List.of(new PartitionId("orders", TOPIC_ID, 0)), "the disk failed");
         assertThat(partitions.leadsOfflinePartition()).isTrue();
-        PartitionImage now = leading.topics().iterator().next().partition(0);
-        partitions.follow(changed(leading, now.withLeader(2, List.of(2), List.of())));
+        PartitionImage now = leadership.topics().iterator().next().partition(0);
+        partitions.follow(changed(leadership, now.withLeader(2, List.of(2), List.of())));
         assertThat(partitions.leadsOfflinePartition()).as("another one leads").isFalse();
-        partitions.follow(changed(leading, now.withIsr(List.of(1), List.of())));
+        partitions.follow(changed(leadership, now.withIsr(List.of(1), List.of())));
         assertThat(partitions.leadsOfflinePartition()).as("nobody else can").isFalse();
     }
 

@@ -46,8 +46,8 @@ public final class ApiKeyCommand {
             },
             mixinStandardHelpOptions = true)
     int create(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Option(
                             names = "--user",
                             paramLabel = "NAME",
@@ -69,11 +69,11 @@ public final class ApiKeyCommand {
         body.put("user_name", user);
         body.put("label", label);
         body.put("expires_at", expires == null ? null : expiry(expires).toString());
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         JsonNode key = gateway.send("POST", gateway.clusterPath() + "/api-keys", body);
         Map<String, @Nullable Object> json = Listings.fields(key, FIELDS);
         json.put("key", key.get("key"));
-        as.print(
+        output.print(
                 json,
                 Output.linesOf(
                         Output.object(
@@ -102,8 +102,8 @@ public final class ApiKeyCommand {
                     "List the API keys that you may manage. The last use is updated once an hour.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Option(
                             names = "--user",
                             paramLabel = "NAME",
@@ -112,9 +112,9 @@ public final class ApiKeyCommand {
             throws InterruptedException {
         List<JsonNode> keys =
                 Listings.get(
-                        on.gateway(),
+                        cluster.gateway(),
                         "api-keys" + (user == null ? "" : "?user=" + GatewayClient.encoded(user)));
-        as.list(
+        output.list(
                 keys,
                 key -> Listings.fields(key, FIELDS),
                 List.of(
@@ -156,8 +156,8 @@ public final class ApiKeyCommand {
             modelTransformer = DashInId.class,
             mixinStandardHelpOptions = true)
     int revoke(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DeletionOptions planned,
             @Parameters(
                             paramLabel = "ID",
@@ -165,8 +165,8 @@ public final class ApiKeyCommand {
                             description = "The id from `api-key list`.")
                     String id)
             throws InterruptedException {
-        on.gateway().send(planned, "DELETE", "api-keys/" + GatewayClient.encoded(id), null);
-        as.print(
+        cluster.gateway().send(planned, "DELETE", "api-keys/" + GatewayClient.encoded(id), null);
+        output.print(
                 planned.json(Map.of("id", id, "dry_run", planned.isDryRun())),
                 (planned.isDryRun() ? "would revoke" : "revoked") + " API key " + id);
         return 0;

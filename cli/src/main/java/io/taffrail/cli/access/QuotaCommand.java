@@ -59,9 +59,9 @@ public final class QuotaCommand {
     }
 
     @Command(name = "list", description = "List quotas.", mixinStandardHelpOptions = true)
-    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
-        List<JsonNode> entities = Listings.get(on.gateway(), "quotas");
-        if (as.isJson()) {
+    int list(@Mixin TargetCluster cluster, @Mixin Output output) throws InterruptedException {
+        List<JsonNode> entities = Listings.get(cluster.gateway(), "quotas");
+        if (output.isJson()) {
             List<String> fields = List.of("user", "client_id", "ip", "quotas");
             Output.jsonLines(entities.stream().map(each -> Listings.fields(each, fields)).toList());
             return 0;
@@ -91,8 +91,8 @@ public final class QuotaCommand {
                     "Set quotas of a user, client id or address. Its other quotas are unchanged.",
             mixinStandardHelpOptions = true)
     int set(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DryRunOptions planned,
             @Mixin Entity entity,
             @Parameters(
@@ -113,7 +113,13 @@ public final class QuotaCommand {
                                 "Invalid %s: '%s' is not a number.".formatted(name, value));
                     }
                 });
-        alter(on.gateway(), as, planned, entity, quotas, planned.isDryRun() ? "would set" : "set");
+        alter(
+                cluster.gateway(),
+                output,
+                planned,
+                entity,
+                quotas,
+                planned.isDryRun() ? "would set" : "set");
         return 0;
     }
 
@@ -122,8 +128,8 @@ public final class QuotaCommand {
             description = "Delete quotas of a user, client id or address.",
             mixinStandardHelpOptions = true)
     int delete(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DeletionOptions planned,
             @Mixin Entity entity,
             @Parameters(
@@ -133,7 +139,7 @@ public final class QuotaCommand {
                     @Nullable List<String> names)
             throws InterruptedException {
         Map<String, @Nullable Object> fields = entity.fields();
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         List<String> existing =
                 Listings.get(gateway, "quotas").stream()
                         .filter(each -> matches(each, fields))
@@ -150,7 +156,7 @@ public final class QuotaCommand {
         deleted.forEach(name -> quotas.put(name, null));
         alter(
                 gateway,
-                as,
+                output,
                 planned,
                 entity,
                 quotas,
@@ -170,7 +176,7 @@ public final class QuotaCommand {
 
     private static void alter(
             GatewayClient gateway,
-            Output as,
+            Output output,
             DryRunOptions planned,
             Entity entity,
             Map<String, ? extends @Nullable Double> quotas,
@@ -180,7 +186,7 @@ public final class QuotaCommand {
         change.put("quotas", quotas);
         gateway.send(planned, "POST", "quotas:alter", change);
         change.put("dry_run", planned.isDryRun());
-        as.print(
+        output.print(
                 planned.json(change),
                 "%s %s for %s"
                         .formatted(

@@ -27,9 +27,9 @@ public final class UserGroupCommand {
             description =
                     "List user groups and their members. Groups from token claims are not listed.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
-        List<JsonNode> groups = Listings.get(on.gateway(), "user-groups");
-        as.list(
+    int list(@Mixin TargetCluster cluster, @Mixin Output output) throws InterruptedException {
+        List<JsonNode> groups = Listings.get(cluster.gateway(), "user-groups");
+        output.list(
                 groups,
                 group -> Listings.fields(group, List.of("group_name", "members")),
                 List.of(
@@ -49,8 +49,8 @@ public final class UserGroupCommand {
             description = "Add users to a group. A group exists while it has members.",
             mixinStandardHelpOptions = true)
     int add(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(index = "0", paramLabel = "GROUP", description = "The group name.")
                     String group,
             @Parameters(
@@ -60,11 +60,11 @@ public final class UserGroupCommand {
                             description = "The user names.")
                     List<String> users)
             throws InterruptedException {
-        GatewayClient gateway = on.gateway();
-        String cluster = gateway.clusterPath();
+        GatewayClient gateway = cluster.gateway();
+        String clusterPath = gateway.clusterPath();
         for (String user : users) {
-            gateway.send("PUT", cluster + "/" + path(group, user), null);
-            as.print(
+            gateway.send("PUT", clusterPath + "/" + path(group, user), null);
+            output.print(
                     Map.of("group_name", name(group), "user_name", user),
                     "added " + user + " to " + name(group));
         }
@@ -76,8 +76,8 @@ public final class UserGroupCommand {
             description = "Remove a user from a group.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DeletionOptions planned,
             @Option(
                             names = "--force",
@@ -90,7 +90,7 @@ public final class UserGroupCommand {
                     String user)
             throws InterruptedException {
         try {
-            on.gateway()
+            cluster.gateway()
                     .send(
                             planned,
                             "DELETE",
@@ -101,7 +101,7 @@ public final class UserGroupCommand {
                     String.valueOf(e.getMessage()).replace("force=true", "--force"));
         }
         boolean dryRun = planned.isDryRun();
-        as.print(
+        output.print(
                 planned.json(
                         Map.of("group_name", name(group), "user_name", user, "dry_run", dryRun)),
                 (dryRun ? "would remove " : "removed ") + user + " from " + name(group));

@@ -35,8 +35,8 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int SIZE_BYTES_MAX = 1_000_000;
     private static final long SECONDS_MAX = 3_600;
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
 
     @Option(
             names = "--seconds",
@@ -94,7 +94,7 @@ public final class BenchCommand implements Callable<Integer> {
     public Integer call() throws ExecutionException, InterruptedException {
         check();
         String topic = "taffrail-bench-" + UUID.randomUUID();
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             var wanted =
                     new NewTopic(topic, Optional.of(partitions), Optional.ofNullable(replicas));
             if (dryRun) {
@@ -132,7 +132,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private void delete(String topic) {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             admin.deleteTopics(List.of(topic)).all().get();
         } catch (ExecutionException | InterruptedException e) {
             System.err.println("taffrail: Cannot delete topic " + topic + ": " + e.getMessage());
@@ -153,7 +153,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private void measure(String topic, int copies) throws ExecutionException, InterruptedException {
-        Properties connection = on.properties();
+        Properties connection = cluster.properties();
         var load = new BenchPhases(connection, topic, partitions, sizeBytes);
         long halfNs = TimeUnit.SECONDS.toNanos(seconds) / 2;
         Rate produced = load.produce(acks, records, halfNs);
@@ -172,7 +172,7 @@ public final class BenchCommand implements Callable<Integer> {
             @Nullable Rate consumed,
             @Nullable Latencies latencies,
             int copies) {
-        if (as.isJson()) {
+        if (output.isJson()) {
             Output.json(json(produced, consumed, latencies, copies));
             return;
         }

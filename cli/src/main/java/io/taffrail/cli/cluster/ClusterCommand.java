@@ -66,7 +66,7 @@ public final class ClusterCommand {
             mixinStandardHelpOptions = true)
     int up(
             @Mixin DataOption in,
-            @Mixin Output as,
+            @Mixin Output output,
             @Option(
                             names = "--controllers",
                             paramLabel = "N",
@@ -124,11 +124,11 @@ public final class ClusterCommand {
                                         .formatted(in.directory, name, actual.get(name), value));
                     }
                 });
-        cluster.start(cluster.nodes(), as.isJson() ? System.err::println : System.out::println);
+        cluster.start(cluster.nodes(), output.isJson() ? System.err::println : System.out::println);
         String http = "http://127.0.0.1:" + cluster.layout().httpPort();
         String servers = cluster.layout().bootstrapServers();
         String data = in.directory.toAbsolutePath().normalize().toString();
-        as.print(
+        output.print(
                 Map.of("http", http, "brokers", servers, "data", data),
                 "the cluster is up: %s for REST, WebSocket and the dashboard; Kafka clients at %s; data in %s"
                         .formatted(http, servers, data));
@@ -140,7 +140,7 @@ public final class ClusterCommand {
             description =
                     "Show the state of each node. Exits with status 1 if a node is not running.",
             mixinStandardHelpOptions = true)
-    int status(@Mixin DataOption in, @Mixin Output as) throws IOException {
+    int status(@Mixin DataOption in, @Mixin Output output) throws IOException {
         LocalCluster cluster = LocalCluster.open(in.directory);
         List<List<String>> rows = new ArrayList<>();
         List<Map<String, Object>> lines = new ArrayList<>();
@@ -158,7 +158,7 @@ public final class ClusterCommand {
                             each.node().address(),
                             each.residentMb() + " MB"));
         }
-        if (as.isJson()) {
+        if (output.isJson()) {
             Output.jsonLines(lines);
         } else {
             Output.table(List.of("NODE", "STATE", "PID", "ADDRESS", "MEMORY"), rows);

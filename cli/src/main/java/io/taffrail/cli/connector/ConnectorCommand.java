@@ -32,13 +32,13 @@ public final class ConnectorCommand {
                     "List connectors with their state, tasks and topics. Exits with"
                             + " status 1 if a connector or task has failed.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin ConnectClient connect, @Mixin Output as) throws InterruptedException {
+    int list(@Mixin ConnectClient connect, @Mixin Output output) throws InterruptedException {
         var connectors = new Connectors(connect);
         List<ConnectorStatus> found = connectors.all();
         List<List<String>> rows = new ArrayList<>();
         for (ConnectorStatus each : found) {
             List<String> topics = connectors.topics(each.name());
-            if (as.isJson()) {
+            if (output.isJson()) {
                 Map<String, @Nullable Object> json = each.json();
                 json.put("topics", topics);
                 Output.json(json);
@@ -51,7 +51,7 @@ public final class ConnectorCommand {
                             each.taskSummary(),
                             topics.isEmpty() ? "-" : String.join(", ", topics)));
         }
-        if (!as.isJson()) {
+        if (!output.isJson()) {
             Output.table(List.of("NAME", "TYPE", "STATE", "TASKS", "TOPICS"), rows);
         }
         List<String> failed =
@@ -75,12 +75,12 @@ public final class ConnectorCommand {
             mixinStandardHelpOptions = true)
     int plugins(
             @Mixin ConnectClient connect,
-            @Mixin Output as,
+            @Mixin Output output,
             @Option(names = "--all", description = "Include converters, transforms and predicates.")
                     boolean hasAll)
             throws InterruptedException {
         List<Plugin> plugins = InstalledPlugins.of(connect, hasAll).plugins();
-        as.list(
+        output.list(
                 plugins,
                 each ->
                         Map.of(
@@ -100,13 +100,14 @@ public final class ConnectorCommand {
             mixinStandardHelpOptions = true)
     int pause(
             @Mixin ConnectClient connect,
-            @Mixin Output as,
+            @Mixin Output output,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
 
-        return change(connect, as, names, planned, new Change("PUT", "/pause", "pause", "paused"));
+        return change(
+                connect, output, names, planned, new Change("PUT", "/pause", "pause", "paused"));
     }
 
     @Command(
@@ -115,14 +116,14 @@ public final class ConnectorCommand {
             mixinStandardHelpOptions = true)
     int resume(
             @Mixin ConnectClient connect,
-            @Mixin Output as,
+            @Mixin Output output,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
 
         return change(
-                connect, as, names, planned, new Change("PUT", "/resume", "resume", "resumed"));
+                connect, output, names, planned, new Change("PUT", "/resume", "resume", "resumed"));
     }
 
     @Command(
@@ -132,13 +133,14 @@ public final class ConnectorCommand {
             mixinStandardHelpOptions = true)
     int stop(
             @Mixin ConnectClient connect,
-            @Mixin Output as,
+            @Mixin Output output,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
             @Mixin DryRunOptions planned)
             throws InterruptedException {
 
-        return change(connect, as, names, planned, new Change("PUT", "/stop", "stop", "stopped"));
+        return change(
+                connect, output, names, planned, new Change("PUT", "/stop", "stop", "stopped"));
     }
 
     @Command(
@@ -149,13 +151,14 @@ public final class ConnectorCommand {
             mixinStandardHelpOptions = true)
     int delete(
             @Mixin ConnectClient connect,
-            @Mixin Output as,
+            @Mixin Output output,
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
                     List<String> names,
             @Mixin DeletionOptions planned)
             throws InterruptedException {
 
-        return change(connect, as, names, planned, new Change("DELETE", "", "delete", "deleted"));
+        return change(
+                connect, output, names, planned, new Change("DELETE", "", "delete", "deleted"));
     }
 
     /**
@@ -165,7 +168,7 @@ public final class ConnectorCommand {
 
     private static int change(
             ConnectClient connect,
-            Output as,
+            Output output,
             List<String> names,
             DryRunOptions planned,
             Change change)
@@ -187,7 +190,7 @@ public final class ConnectorCommand {
             json.put("connector", name);
             json.put("change", change.planned());
             json.put("dry_run", dryRun);
-            as.print(
+            output.print(
                     planned.json(json),
                     (dryRun ? "would " + change.planned() : change.done()) + " " + name);
         }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 final class ConnectorDescribeCommand implements Callable<Integer> {
 
     @Mixin private ConnectClient connect = new ConnectClient();
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "NAME", description = "The connector name.")
     private String name = "";
@@ -45,7 +45,7 @@ final class ConnectorDescribeCommand implements Callable<Integer> {
         var config = new TreeMap<>(stored);
         config.replaceAll(secrets::mask);
         status = status.withTraces(trace -> secrets.maskText(trace, stored));
-        if (as.isJson()) {
+        if (output.isJson()) {
             Output.json(json(status, topics, config));
         } else {
             print(status, topics, config);

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 final class CreateCommand implements Callable<Integer> {
 
     @Mixin private ConnectClient connect = new ConnectClient();
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Parameters(
             paramLabel = "FILE|NAME",
@@ -121,7 +121,7 @@ final class CreateCommand implements Callable<Integer> {
     }
 
     private void reject(String connector, Map<String, List<String>> errors) {
-        if (as.isJson()) {
+        if (output.isJson()) {
             var json = new LinkedHashMap<String, Object>();
             json.put("connector", connector);
             json.put("errors", errors);
@@ -157,7 +157,7 @@ final class CreateCommand implements Callable<Integer> {
     }
 
     private void report(String connector, boolean isNew, List<Change> changes) {
-        if (as.isJson()) {
+        if (output.isJson()) {
             var json = new LinkedHashMap<String, Object>();
             json.put("connector", connector);
             json.put("new", isNew);

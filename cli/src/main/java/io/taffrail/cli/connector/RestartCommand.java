@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 final class RestartCommand implements Callable<Integer> {
 
     @Mixin private ConnectClient connect = new ConnectClient();
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "NAME", description = "The connector name.")
     private String name = "";
@@ -46,7 +46,7 @@ final class RestartCommand implements Callable<Integer> {
                 && !chosen.isEmpty()) {
             connect.send("POST", Connectors.path(name) + restartPath(), null);
         }
-        as.print(
+        output.print(
                 planned.json(
                         Output.object(
                                 "connector",

@@ -38,9 +38,9 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private static final long BACKUP_TIMEOUT_MS = 5_000;
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Option(
             names = "--write",
@@ -59,7 +59,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        for (String each : on.brokers().split(",")) {
+        for (String each : cluster.brokers().split(",")) {
             examine(new ConnectionSteps(Address.parse(each.strip()), gateway));
         }
         report(ClusterSteps.http(gateway));
@@ -75,8 +75,8 @@ public final class DoctorCommand implements Callable<Integer> {
         } else if (!isReachable) {
             report(StepResult.skipped("record", "skipped because of the failures above"));
         } else {
-            try (Admin admin = on.admin()) {
-                report(RoundTripCheck.run(admin, on.properties()));
+            try (Admin admin = cluster.admin()) {
+                report(RoundTripCheck.run(admin, cluster.properties()));
             }
         }
         if (backupTarget != null) {
@@ -88,7 +88,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private StepResult checkBackup(String target) {
         Run run = Run.inRealTime(Limits.of(1, BACKUP_TIMEOUT_MS, 0));
         try (ObjectStore store = backupOptions.open(target);
-                Connections connections = new SocketConnections(on.properties())) {
+                Connections connections = new SocketConnections(cluster.properties())) {
             var repository = new Repository(store, run);
             repository.checkAccess();
             new Backup(connections, repository, backupOptions.secrets(), run).plan(true);
@@ -110,7 +110,7 @@ public final class DoctorCommand implements Callable<Integer> {
                         && report(connection.port())
                         && report(connection.protocol());
         if (isReached && connection.needsSecureClient()) {
-            try (Admin admin = on.admin()) {
+            try (Admin admin = cluster.admin()) {
                 report(ConnectionSteps.authenticate(admin));
             }
             return;
@@ -128,7 +128,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private boolean report(StepResult finding) {
         findings.add(finding);
-        as.print(
+        output.print(
                 Output.object(
                         "step",
                         finding.step(),
@@ -140,7 +140,7 @@ public final class DoctorCommand implements Callable<Integer> {
                         finding.remedy()),
                 "%s %s: %s".formatted(finding.outcome().sign(), finding.step(), finding.text()));
         if (finding.remedy() != null) {
-            as.note("    → " + finding.remedy());
+            output.note("    → " + finding.remedy());
         }
         return finding.outcome() == Outcome.OK;
     }

@@ -28,14 +28,14 @@ public final class BrokerCommand {
             description =
                     "List brokers with their state, leader and replica counts, and disk usage.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
-        GatewayClient gateway = on.gateway();
+    int list(@Mixin TargetCluster cluster, @Mixin Output output) throws InterruptedException {
+        GatewayClient gateway = cluster.gateway();
         List<Map<String, @Nullable Object>> brokers = new ArrayList<>();
         gateway.get("/ui/v1/nodes")
                 .path("brokers")
                 .properties()
                 .forEach(each -> brokers.add(broker(each.getKey(), each.getValue())));
-        if (as.isJson()) {
+        if (output.isJson()) {
             Output.jsonLines(brokers);
             return 0;
         }
@@ -80,8 +80,8 @@ public final class BrokerCommand {
                     "Move partition leadership off a broker until the drain is ended with --end.",
             mixinStandardHelpOptions = true)
     int drain(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = "BROKER", description = "The broker id.") int id,
             @Option(
                             names = "--end",
@@ -91,7 +91,7 @@ public final class BrokerCommand {
             @Mixin DryRunOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         String path = gateway.clusterPath() + "/brokers/" + id + "/drain";
         JsonNode before = gateway.get(path);
         gateway.send(planned, end ? "DELETE" : "POST", "brokers/" + id + "/drain", null);
@@ -106,7 +106,7 @@ public final class BrokerCommand {
         json.put("leaders", ledNow);
         json.put("replicas", now.path("replicas_count").asInt(0));
         json.put("dry_run", dryRun);
-        as.print(planned.json(json), sentence(id, end, dryRun, ledBefore, ledNow));
+        output.print(planned.json(json), sentence(id, end, dryRun, ledBefore, ledNow));
         return 0;
     }
 

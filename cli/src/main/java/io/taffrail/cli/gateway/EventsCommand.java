@@ -30,9 +30,9 @@ public final class EventsCommand implements Callable<Integer> {
     private static final long FOLLOW_EVERY_MS = 1_000;
     private static final int PAGE = 100;
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Option(
             names = {"-n", "--count"},
@@ -115,7 +115,7 @@ public final class EventsCommand implements Callable<Integer> {
                 List.of("type", "kind", "subject", "who", "why", "before", "after", "text")) {
             line.put(name, event.get(name));
         }
-        as.print(
+        output.print(
                 line,
                 "%-24s  %s, by %s"
                         .formatted(

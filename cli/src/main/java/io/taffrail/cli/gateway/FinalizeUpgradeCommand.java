@@ -35,13 +35,13 @@ public final class FinalizeUpgradeCommand implements Callable<Integer> {
 
     private static final String FEATURE = "taffrail.rules";
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
     @Mixin private DryRunOptions planned = new DryRunOptions();
 
     @Override
     public Integer call() {
-        try (Admin admin = on.admin()) {
+        try (Admin admin = cluster.admin()) {
             FinalizedVersionRange finalized =
                     Futures.get(admin.describeFeatures().featureMetadata())
                             .finalizedFeatures()
@@ -49,7 +49,7 @@ public final class FinalizeUpgradeCommand implements Callable<Integer> {
             if (finalized == null) {
                 throw new CommandFailure(
                         "The cluster at "
-                                + on.brokers()
+                                + cluster.brokers()
                                 + " has no feature "
                                 + FEATURE
                                 + ". Specify a Taffrail cluster.");
@@ -68,7 +68,7 @@ public final class FinalizeUpgradeCommand implements Callable<Integer> {
                                         new UpdateFeaturesOptions().validateOnly(!isApplied))
                                 .all());
             }
-            as.print(
+            output.print(
                     planned.json(Map.of("before", before, "after", after, "dry_run", !isApplied)),
                     after > before
                             ? "%s %s from level %d to %d"

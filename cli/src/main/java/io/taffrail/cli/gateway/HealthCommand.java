@@ -24,9 +24,9 @@ public final class HealthCommand implements Callable<Integer> {
     private static final String OK = "ok";
     private static final String BAD = "bad";
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Option(
             names = "--only-bad",
@@ -47,15 +47,15 @@ public final class HealthCommand implements Callable<Integer> {
             json.put("survives_node_loss", tolerance.path("survives_node_loss"));
             json.put("risks", tolerance.path("risks"));
         }
-        as.print(json, level + ": " + String.join("; ", sentences));
-        as.note(
+        output.print(json, level + ": " + String.join("; ", sentences));
+        output.note(
                 "survives the loss of a node: "
                         + (tolerance == null
                                 ? "unknown"
                                 : tolerance.path("risks").isEmpty() ? "yes" : "no"));
         if (tolerance != null) {
             for (JsonNode risk : tolerance.path("risks")) {
-                as.note(
+                output.note(
                         "  "
                                 + risk.path("problem").asString()
                                 + ": "

@@ -20,9 +20,9 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true)
 public final class InfoCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -33,7 +33,7 @@ public final class InfoCommand implements Callable<Integer> {
         head.put("version", overview.path("version").asString(""));
         head.put("topics", overview.path("counts").path("topics").asInt(0));
         head.put("partitions", overview.path("counts").path("partitions").asInt(0));
-        if (as.isJson()) {
+        if (output.isJson()) {
             head.put("nodes", nodes);
             Output.json(head);
             return 0;

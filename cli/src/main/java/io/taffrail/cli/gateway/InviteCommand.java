@@ -31,8 +31,8 @@ public final class InviteCommand implements Callable<Integer> {
 
     private static final Duration LIFETIME_MAX = Duration.ofDays(1);
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
 
     @Option(
             names = "--expires",
@@ -55,7 +55,7 @@ public final class InviteCommand implements Callable<Integer> {
             throw new CommandFailure(
                     "An invitation needs a super user's password or certificate in --command-config. An open cluster needs no invitation.");
         }
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         String fingerprint = gateway.certificate().map(NodeCertificate::fingerprint).orElse("");
         Instant end =
                 Clock.systemUTC().instant().plusMillis(lifetimeMs).truncatedTo(ChronoUnit.SECONDS);
@@ -67,7 +67,7 @@ public final class InviteCommand implements Callable<Integer> {
         String invitation =
                 String.join(
                         ":", key.path("id").asString(), fingerprint, key.path("key").asString());
-        as.print(
+        output.print(
                 Map.of("invitation", invitation, "expires_at", end.toString()),
                 "Run this on the new machine before %s, with an address of the same node:%n  taffrail up --join %s --invitation %s"
                         .formatted(end, gateway.url(), invitation));

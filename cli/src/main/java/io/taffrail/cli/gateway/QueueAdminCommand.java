@@ -32,8 +32,8 @@ public final class QueueAdminCommand {
 
     /** The arguments and options of a command for one queue. */
     static final class Target {
-        @Mixin TargetCluster on = new TargetCluster();
-        @Mixin Output as = new Output();
+        @Mixin TargetCluster cluster = new TargetCluster();
+        @Mixin Output output = new Output();
 
         @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
         String topic = "";
@@ -49,7 +49,7 @@ public final class QueueAdminCommand {
         }
 
         JsonNode describe() throws InterruptedException {
-            return on.gateway().send("GET", path(), null);
+            return cluster.gateway().send("GET", path(), null);
         }
     }
 
@@ -58,8 +58,8 @@ public final class QueueAdminCommand {
             description = "List queues with their record counts.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(
                             paramLabel = "TOPIC",
                             arity = "0..1",
@@ -68,8 +68,8 @@ public final class QueueAdminCommand {
             throws InterruptedException {
         String path = "/topics/" + (topic == null ? "*" : GatewayClient.encoded(topic)) + "/queues";
         List<JsonNode> queues =
-                on.gateway().send("GET", path, null).path("queues").valueStream().toList();
-        as.list(queues, queue -> queue, columns("topic", "group", "paused"));
+                cluster.gateway().send("GET", path, null).path("queues").valueStream().toList();
+        output.list(queues, queue -> queue, columns("topic", "group", "paused"));
         return 0;
     }
 
@@ -79,7 +79,7 @@ public final class QueueAdminCommand {
             mixinStandardHelpOptions = true)
     int describe(@Mixin Target target) throws InterruptedException {
         JsonNode queue = target.describe();
-        if (target.as.isJson()) {
+        if (target.output.isJson()) {
             Output.json(queue);
             return 0;
         }
@@ -195,7 +195,7 @@ public final class QueueAdminCommand {
         JsonNode step;
         do {
             request.put("limit", Math.min(left, REDRIVE_STEP));
-            step = target.on.gateway().send("POST", target.path() + "/redrive", request);
+            step = target.cluster.gateway().send("POST", target.path() + "/redrive", request);
             for (String name : List.of("examined", "redriven", "deleted", "postponed")) {
                 totals.merge(name, step.path(name).asInt(), Integer::sum);
             }
@@ -205,7 +205,7 @@ public final class QueueAdminCommand {
                 && step.path("examined").asInt() > 0
                 && step.path("postponed").asInt() == 0);
         Long remaining = step.hasNonNull("remaining") ? step.path("remaining").asLong() : null;
-        if (target.as.isJson()) {
+        if (target.output.isJson()) {
             var json = new LinkedHashMap<String, @Nullable Object>(totals);
             json.put("remaining", remaining);
             json.put("deleted_records", deleted);
@@ -245,7 +245,7 @@ public final class QueueAdminCommand {
             String verb,
             String pastTense)
             throws InterruptedException {
-        JsonNode response = target.on.gateway().send(planned, method, target.path(), body);
+        JsonNode response = target.cluster.gateway().send(planned, method, target.path(), body);
         List<JsonNode> changes =
                 response.path("targets").valueStream().filter(each -> each.has("name")).toList();
         Map<String, @Nullable Object> json =
@@ -259,14 +259,14 @@ public final class QueueAdminCommand {
         if (planned.isDryRun()) {
             json.put("changes", changes);
         }
-        target.as.print(
+        target.output.print(
                 planned.json(json),
                 "%s queue %s on topic %s"
                         .formatted(
                                 planned.isDryRun() ? "would " + verb : pastTense,
                                 target.group,
                                 target.topic));
-        changes.forEach(each -> target.as.note(change(each)));
+        changes.forEach(each -> target.output.note(change(each)));
         return 0;
     }
 

@@ -51,9 +51,9 @@ public final class QuorumCommand {
             name = "list",
             description = "List the voters, and how many log entries each lacks.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
-        List<JsonNode> voters = voters(on.gateway());
-        as.list(
+    int list(@Mixin TargetCluster cluster, @Mixin Output output) throws InterruptedException {
+        List<JsonNode> voters = voters(cluster.gateway());
+        output.list(
                 voters,
                 each -> each,
                 List.of(
@@ -76,13 +76,13 @@ public final class QuorumCommand {
             description = "Add a controller to the quorum once it has caught up.",
             mixinStandardHelpOptions = true)
     int add(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = PEER, description = PEER_DESCRIPTION) String peer)
             throws InterruptedException {
         Peer added = Peer.parse(peer);
-        add(on.gateway(), added, false);
-        as.print(Map.of("added", added.id), "controller " + added.id + " is a voter");
+        add(cluster.gateway(), added, false);
+        output.print(Map.of("added", added.id), "controller " + added.id + " is a voter");
         return 0;
     }
 
@@ -92,13 +92,13 @@ public final class QuorumCommand {
                     "Remove a controller from the quorum, unless the others would lack a live majority.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DryRunOptions planned,
             @Parameters(paramLabel = "ID", description = "The controller id.") int id)
             throws InterruptedException {
-        on.gateway().send(planned, "DELETE", "quorum/voters/" + id, null);
-        as.print(
+        cluster.gateway().send(planned, "DELETE", "quorum/voters/" + id, null);
+        output.print(
                 planned.json(Map.of("removed", id, "dry_run", planned.isDryRun())),
                 (planned.isDryRun() ? "would remove" : "removed") + " controller " + id);
         return 0;
@@ -109,14 +109,14 @@ public final class QuorumCommand {
             description = "Add a controller, and then remove another.",
             mixinStandardHelpOptions = true)
     int replace(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin DryRunOptions planned,
             @Parameters(index = "0", paramLabel = "ID", description = "The controller to remove.")
                     int id,
             @Parameters(index = "1", paramLabel = PEER, description = PEER_DESCRIPTION) String peer)
             throws InterruptedException {
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         Peer added = Peer.parse(peer);
         if (added.id == id) {
             throw new CommandFailure(
@@ -145,7 +145,7 @@ public final class QuorumCommand {
         if (isApplied) {
             gateway.send("DELETE", gateway.clusterPath() + "/quorum/voters/" + id, null);
         }
-        as.print(
+        output.print(
                 planned.json(Map.of("removed", id, "added", added.id, "dry_run", !isApplied)),
                 "%s controller %d with controller %d"
                         .formatted(isApplied ? "replaced" : "would replace", id, added.id));

@@ -71,12 +71,12 @@ public final class RebalanceCommand implements Callable<Integer> {
             throw new CommandFailure(
                     "--status and --cancel cannot be combined with each other, or with the options of a plan.");
         }
-        GatewayClient gateway = moves.on.gateway();
+        GatewayClient gateway = moves.cluster.gateway();
         if (isCancel) {
             gateway.send(moves.planned, "DELETE", "rebalance", null);
         }
         JsonNode progress = gateway.get(gateway.clusterPath() + "/rebalance");
-        moves.as.print(
+        moves.output.print(
                 progress,
                 isStatus
                         ? ReplicaMoves.describe(progress)

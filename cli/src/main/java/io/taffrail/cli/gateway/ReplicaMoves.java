@@ -31,8 +31,8 @@ final class ReplicaMoves {
     /** Consecutive polls that may fail while a gateway or the active controller changes. */
     private static final int FAILURES_MAX = 30;
 
-    @Mixin final TargetCluster on = new TargetCluster();
-    @Mixin final Output as = new Output();
+    @Mixin final TargetCluster cluster = new TargetCluster();
+    @Mixin final Output output = new Output();
     @Mixin final DryRunOptions planned = new DryRunOptions();
 
     @Option(
@@ -75,7 +75,7 @@ final class ReplicaMoves {
             Predicate<JsonNode> mayStart,
             Predicate<JsonNode> isDone)
             throws InterruptedException {
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         Long rate = throttle();
         if (!planned.isDryRun()) {
             findGateways(gateway);
@@ -95,7 +95,7 @@ final class ReplicaMoves {
         JsonNode plan =
                 (gateways.isEmpty() ? gateway : gateways.getFirst())
                         .send(planned, "POST", path, body);
-        if (as.isJson()) {
+        if (output.isJson()) {
             Output.json(plan);
         } else {
             print(plan);
@@ -141,7 +141,7 @@ final class ReplicaMoves {
     }
 
     void report(String result) {
-        as.note(result);
+        output.note(result);
     }
 
     static boolean isInProgress(JsonNode progress) {

@@ -26,11 +26,11 @@ public final class StrayCommand {
             name = "list",
             description = "List the log directories on brokers that belong to no replica.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin TargetCluster on, @Mixin Output as) throws InterruptedException {
-        GatewayClient gateway = on.gateway();
+    int list(@Mixin TargetCluster cluster, @Mixin Output output) throws InterruptedException {
+        GatewayClient gateway = cluster.gateway();
         JsonNode list = gateway.send("GET", gateway.clusterPath() + "/stray-logs", null);
         List<JsonNode> logs = list.path("data").valueStream().toList();
-        as.list(
+        output.list(
                 logs,
                 StrayCommand::json,
                 List.of(
@@ -64,8 +64,8 @@ public final class StrayCommand {
                             + " if it does not exist.",
             mixinStandardHelpOptions = true)
     int adopt(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(
                             index = "0",
                             arity = "0..1",
@@ -94,7 +94,7 @@ public final class StrayCommand {
             @Mixin DryRunOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         var selection = new LinkedHashMap<String, @Nullable Object>();
         selection.put("broker_id", broker);
         selection.put("path", path);
@@ -104,7 +104,7 @@ public final class StrayCommand {
         String name = adoption.path("topic_name").asString("");
         int created = adoption.path("created_partitions_count").asInt(0);
         if (created > 0) {
-            as.note(
+            output.note(
                     "%s topic %s with %d %s, one replica and retention.ms=-1"
                             .formatted(
                                     dryRun ? "would create" : "created",
@@ -121,7 +121,7 @@ public final class StrayCommand {
             json.put("end_offset", log.path("log_end_offset"));
             json.put("topic_created", created > 0);
             json.put("dry_run", dryRun);
-            as.print(
+            output.print(
                     planned.json(json),
                     "%s %s on broker %s as %s-%s%s"
                             .formatted(
@@ -143,8 +143,8 @@ public final class StrayCommand {
             description = "Delete a stray log and its records.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(index = "0", paramLabel = "BROKER", description = "The broker id.")
                     int broker,
             @Parameters(
@@ -155,7 +155,7 @@ public final class StrayCommand {
             @Mixin DeletionOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         JsonNode log =
                 gateway.send(
                                 planned,
@@ -165,7 +165,7 @@ public final class StrayCommand {
                         .path("log");
         Map<String, Object> json = json(log);
         json.put("dry_run", dryRun);
-        as.print(
+        output.print(
                 planned.json(json),
                 "%s %s on broker %d (%s)"
                         .formatted(

@@ -31,8 +31,8 @@ public final class TransactionCommand {
                             + " transactions in a topic.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Option(
                             names = "--state",
                             paramLabel = "STATE",
@@ -63,13 +63,13 @@ public final class TransactionCommand {
                                             + " tracks.")
                     @Nullable String topic)
             throws InterruptedException {
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         if (topic != null) {
             if (state != null || olderThan != null || id != null) {
                 throw new CommandFailure(
                         "--topic cannot be combined with --state, --older-than or --id.");
             }
-            return listOpen(gateway, as, topic);
+            return listOpen(gateway, output, topic);
         }
         Map<String, String> query = new LinkedHashMap<>();
         put(query, "state", state);
@@ -79,7 +79,7 @@ public final class TransactionCommand {
         gateway.get(gateway.clusterPath() + "/transactions" + text(query))
                 .path("data")
                 .forEach(found::add);
-        as.list(
+        output.list(
                 found,
                 TransactionCommand::json,
                 List.of(
@@ -144,7 +144,7 @@ public final class TransactionCommand {
         return json;
     }
 
-    private static int listOpen(GatewayClient gateway, Output as, String topic)
+    private static int listOpen(GatewayClient gateway, Output output, String topic)
             throws InterruptedException {
         List<JsonNode> found = new ArrayList<>();
         gateway.get(
@@ -154,7 +154,7 @@ public final class TransactionCommand {
                                 + "/partitions/-/transactions")
                 .path("data")
                 .forEach(found::add);
-        as.list(
+        output.list(
                 found,
                 TransactionCommand::openJson,
                 List.of(
@@ -188,15 +188,15 @@ public final class TransactionCommand {
             description = "Show a transaction's producer, state, age, timeout and partitions.",
             mixinStandardHelpOptions = true)
     int describe(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = "ID", description = "The transactional id.") String id)
             throws InterruptedException {
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         JsonNode found = gateway.get(pathOf(gateway, id));
         List<JsonNode> partitions = new ArrayList<>();
         found.path("partitions").forEach(partitions::add);
-        if (as.isJson()) {
+        if (output.isJson()) {
             Map<String, @Nullable Object> json = json(found);
             json.put("partitions", partitions);
             Output.json(json);
@@ -235,8 +235,8 @@ public final class TransactionCommand {
                             + " transaction in a partition.",
             mixinStandardHelpOptions = true)
     int abort(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(paramLabel = "ID", arity = "0..1", description = "The transactional id.")
                     @Nullable String id,
             @Option(
@@ -257,7 +257,7 @@ public final class TransactionCommand {
             @Mixin DryRunOptions planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         boolean isHanging = topic != null && partition != null && producer != null;
         boolean isNamed = id != null && topic == null && partition == null && producer == null;
         if (!isHanging && !isNamed || isHanging && id != null) {
@@ -292,7 +292,7 @@ public final class TransactionCommand {
         json.put("partition", partition);
         json.put("producer_id", producer);
         json.put("dry_run", dryRun);
-        as.print(planned.json(json), (dryRun ? "would abort " : "aborted ") + what);
+        output.print(planned.json(json), (dryRun ? "would abort " : "aborted ") + what);
         return 0;
     }
 }

@@ -30,8 +30,8 @@ public final class WebhookCommand {
 
     /** The arguments and options of a command for one webhook. */
     static final class Target {
-        @Mixin TargetCluster on = new TargetCluster();
-        @Mixin Output as = new Output();
+        @Mixin TargetCluster cluster = new TargetCluster();
+        @Mixin Output output = new Output();
 
         @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
         String topic = "";
@@ -76,8 +76,8 @@ public final class WebhookCommand {
             description = "List webhooks with their states.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Parameters(
                             paramLabel = "TOPIC",
                             arity = "0..1",
@@ -86,9 +86,9 @@ public final class WebhookCommand {
             throws InterruptedException {
         String path =
                 "/topics/" + (topic == null ? "*" : GatewayClient.encoded(topic)) + "/webhooks";
-        JsonNode webhooks = on.gateway().send("GET", path, null).path("webhooks");
+        JsonNode webhooks = cluster.gateway().send("GET", path, null).path("webhooks");
         table(
-                as,
+                output,
                 webhooks,
                 "topic",
                 "name",
@@ -105,8 +105,8 @@ public final class WebhookCommand {
             description = "Show a webhook's state, record counts and settings.",
             mixinStandardHelpOptions = true)
     int describe(@Mixin Target target) throws InterruptedException {
-        JsonNode webhook = target.on.gateway().send("GET", target.path(), null);
-        print(target.as, webhook, webhook.path("queue"), webhook.at("/queue/configs"));
+        JsonNode webhook = target.cluster.gateway().send("GET", target.path(), null);
+        print(target.output, webhook, webhook.path("queue"), webhook.at("/queue/configs"));
         return 0;
     }
 
@@ -133,7 +133,7 @@ public final class WebhookCommand {
         if (concurrency != null) {
             body.put("concurrency", concurrency);
         }
-        JsonNode response = target.on.gateway().send(planned, "PUT", target.path(), body);
+        JsonNode response = target.cluster.gateway().send(planned, "PUT", target.path(), body);
         return report(target, planned, response, "set", "set");
     }
 
@@ -156,7 +156,7 @@ public final class WebhookCommand {
         Map<String, Object> body = secret.body();
         body.put("overlap_ms", Times.durationMs(overlap));
         JsonNode response =
-                target.on.gateway().send(planned, "POST", target.path() + "/rotate", body);
+                target.cluster.gateway().send(planned, "POST", target.path() + "/rotate", body);
         return report(target, planned, response, "rotate the secret of", "rotated the secret of");
     }
 
@@ -165,7 +165,7 @@ public final class WebhookCommand {
             description = "Delete a webhook with its progress and settings.",
             mixinStandardHelpOptions = true)
     int delete(@Mixin Target target, @Mixin DeletionOptions planned) throws InterruptedException {
-        JsonNode response = target.on.gateway().send(planned, "DELETE", target.path(), null);
+        JsonNode response = target.cluster.gateway().send(planned, "DELETE", target.path(), null);
         return report(target, planned, response, "delete", "deleted");
     }
 
@@ -175,8 +175,8 @@ public final class WebhookCommand {
                     "Send a signed test request. Exits with status 1 unless the endpoint returns 2xx.",
             mixinStandardHelpOptions = true)
     int test(@Mixin Target target) throws InterruptedException {
-        JsonNode attempt = target.on.gateway().send("POST", target.path() + "/test", null);
-        print(target.as, attempt);
+        JsonNode attempt = target.cluster.gateway().send("POST", target.path() + "/test", null);
+        print(target.output, attempt);
         return attempt.path("outcome").asString("").equals("delivered") ? 0 : 1;
     }
 
@@ -186,9 +186,12 @@ public final class WebhookCommand {
             mixinStandardHelpOptions = true)
     int attempts(@Mixin Target target) throws InterruptedException {
         JsonNode attempts =
-                target.on.gateway().send("GET", target.path() + "/attempts", null).path("attempts");
+                target.cluster
+                        .gateway()
+                        .send("GET", target.path() + "/attempts", null)
+                        .path("attempts");
         table(
-                target.as,
+                target.output,
                 attempts,
                 "time",
                 "partition",
@@ -216,35 +219,35 @@ public final class WebhookCommand {
         } else if (response.has("secret")) {
             json.put("secret", response.get("secret"));
         }
-        target.as.print(
+        target.output.print(
                 planned.json(json),
                 "%s webhook %s on topic %s"
                         .formatted(
                                 planned.isDryRun() ? "would " + verb : pastTense,
                                 target.name,
                                 target.topic));
-        changes.forEach(each -> target.as.note(QueueAdminCommand.change(each)));
+        changes.forEach(each -> target.output.note(QueueAdminCommand.change(each)));
         if (response.has("secret")) {
-            target.as.note("secret: " + text(response.get("secret")));
+            target.output.note("secret: " + text(response.get("secret")));
         }
         return 0;
     }
 
     /** JSON output has only the first object, which contains the others. */
-    private static void print(Output as, JsonNode... objects) {
+    private static void print(Output output, JsonNode... objects) {
 
         var lines = new LinkedHashMap<String, String>();
         Stream.of(objects)
                 .flatMap(JsonNode::propertyStream)
                 .filter(each -> each.getValue().isValueNode())
                 .forEach(each -> lines.putIfAbsent(each.getKey(), text(each.getValue())));
-        as.print(objects[0], Output.linesOf(lines));
+        output.print(objects[0], Output.linesOf(lines));
     }
 
     /**
      * @param columns JSON pointers without their first slash
      */
-    private static void table(Output as, JsonNode rows, String... columns) {
-        as.list(rows.valueStream().toList(), row -> row, Output.fields(columns));
+    private static void table(Output output, JsonNode rows, String... columns) {
+        output.list(rows.valueStream().toList(), row -> row, Output.fields(columns));
     }
 }

@@ -39,9 +39,9 @@ final class ConfigCommand implements Callable<Integer> {
                     "FULL",
                     "FULL_TRANSITIVE");
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Parameters(
             paramLabel = "[SUBJECT] [LEVEL]",
@@ -82,7 +82,7 @@ final class ConfigCommand implements Callable<Integer> {
                 wanted != null && planned.isDryRun()
                         ? expected(registry, subject, wanted)
                         : registry.level(subject);
-        as.print(
+        output.print(
                 planned.json(
                         Output.object(
                                 "subject",

@@ -29,9 +29,9 @@ import tools.jackson.databind.JsonNode;
 final class DeleteCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "SUBJECT", description = "The subject name.")
     private String subject = "";
@@ -67,14 +67,14 @@ final class DeleteCommand implements Callable<Integer> {
             System.err.println("After the deletion of " + what + ", " + consequence + ".");
         }
         registry.delete(planned, subject, version, permanent);
-        as.note(consequence);
+        output.note(consequence);
         var json = new LinkedHashMap<String, Object>();
         json.put("subject", subject);
         json.put("versions", versions);
         json.put("ids", ids);
         json.put("permanent", permanent);
         json.put("dry_run", planned.isDryRun());
-        as.print(
+        output.print(
                 planned.json(json),
                 (planned.isDryRun() ? "would delete " : "deleted ")
                         + what

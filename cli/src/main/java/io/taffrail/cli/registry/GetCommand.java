@@ -18,9 +18,9 @@ import tools.jackson.databind.JsonNode;
 final class GetCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "SUBJECT", arity = "0..1", description = "The subject name.")
     private @Nullable String subject;
@@ -52,7 +52,7 @@ final class GetCommand implements Callable<Integer> {
         json.put("type", RegistryClient.type(schema));
         json.put("references", schema.path("references"));
         json.put("schema", text);
-        as.print(json, SchemaText.readable(text));
+        output.print(json, SchemaText.readable(text));
         return 0;
     }
 }

@@ -33,8 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true)
 final class InferCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    @Mixin private Output output = new Output();
 
     @Parameters(
             index = "0",
@@ -74,14 +74,14 @@ final class InferCommand implements Callable<Integer> {
         JsonNode found =
                 csv != null
                         ? ofCsv(csv, wanted)
-                        : on.gateway()
+                        : cluster.gateway()
                                 .get(
                                         "/ui/v1/topics/"
                                                 + GatewayClient.encoded(topic)
                                                 + "/schema-suggestion"
                                                 + (wanted == null ? "" : "?type=" + wanted));
-        as.print(found, SchemaText.readable(found.path("schema").asString("")));
-        if (!as.isJson()) {
+        output.print(found, SchemaText.readable(found.path("schema").asString("")));
+        if (!output.isJson()) {
             // On standard error, so that only the schema goes to a file or a pipe.
             System.err.printf(
                     "%s, inferred from %s %s%n",

@@ -35,12 +35,12 @@ public final class SchemaCommand {
             description = "List subjects with their latest schema and compatibility level.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Option(names = "--deleted", description = "Include soft-deleted subjects.")
                     boolean deleted)
             throws InterruptedException {
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         List<JsonNode> subjects = new RegistryClient(gateway).subjects(deleted);
         List<Output.Column<JsonNode>> columns =
                 new ArrayList<>(Output.fields("subject", "version", "id"));
@@ -52,7 +52,7 @@ public final class SchemaCommand {
                             "STATE",
                             each -> each.path("deleted").asBoolean(false) ? "deleted" : "-"));
         }
-        as.list(subjects, SchemaCommand::json, columns);
+        output.list(subjects, SchemaCommand::json, columns);
         return 0;
     }
 
@@ -73,12 +73,12 @@ public final class SchemaCommand {
                     "Check whether a schema can be registered. Prints the reasons and"
                             + " exits with status 1 if it would be rejected.",
             mixinStandardHelpOptions = true)
-    int check(@Mixin TargetCluster on, @Mixin Output as, @Mixin SchemaArguments given)
+    int check(@Mixin TargetCluster cluster, @Mixin Output output, @Mixin SchemaArguments given)
             throws IOException, InterruptedException {
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         SchemaCheckResult result =
                 SchemaCheckResult.of(new RegistryClient(gateway), given.subject(), given.read());
-        as.print(result.json(), result.isAccepted() ? accepted(result) : result.rejection());
+        output.print(result.json(), result.isAccepted() ? accepted(result) : result.rejection());
         return result.isAccepted() ? 0 : 1;
     }
 
@@ -101,13 +101,13 @@ public final class SchemaCommand {
             description = "Register a schema as the next version of a subject.",
             mixinStandardHelpOptions = true)
     int register(
-            @Mixin TargetCluster on,
-            @Mixin Output as,
+            @Mixin TargetCluster cluster,
+            @Mixin Output output,
             @Mixin SchemaArguments given,
             @Option(names = "--dry-run", description = "Check the schema without registering it.")
                     boolean dryRun)
             throws IOException, InterruptedException {
-        GatewayClient gateway = on.gateway();
+        GatewayClient gateway = cluster.gateway();
         var registry = new RegistryClient(gateway);
         Map<String, Object> schema = given.read();
         SchemaCheckResult result = SchemaCheckResult.of(registry, given.subject(), schema);
@@ -122,7 +122,7 @@ public final class SchemaCommand {
         }
         JsonNode version = registered == null ? null : registered.path("version");
         JsonNode id = registered == null ? null : registered.path("id");
-        as.print(
+        output.print(
                 Output.object(
                         "subject",
                         given.subject(),

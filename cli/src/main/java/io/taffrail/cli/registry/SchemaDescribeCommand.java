@@ -24,9 +24,9 @@ import tools.jackson.databind.JsonNode;
 final class SchemaDescribeCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
-    @Mixin private TargetCluster on = new TargetCluster();
-    private final GatewayClient gateway = on.gateway();
-    @Mixin private Output as = new Output();
+    @Mixin private TargetCluster cluster = new TargetCluster();
+    private final GatewayClient gateway = cluster.gateway();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "SUBJECT", description = "The subject name.")
     private String subject = "";
@@ -48,7 +48,7 @@ final class SchemaDescribeCommand implements Callable<Integer> {
         List<String> references = new ArrayList<>();
         shown.path("references").forEach(each -> references.add(reference(each)));
         String text = shown.path("schema").asString("");
-        if (as.isJson()) {
+        if (output.isJson()) {
             var json = new LinkedHashMap<String, @Nullable Object>();
             json.put("subject", subject);
             json.put("compatibility", level);

@@ -65,7 +65,7 @@ public final class SecureCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Validate the options without writing any files.")
     private boolean dryRun;
 
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -105,7 +105,7 @@ public final class SecureCommand implements Callable<Integer> {
                 SecuredDirectory.delete(staging);
             }
         }
-        as.print(
+        output.print(
                 Map.of(
                         "user",
                         admin,
@@ -126,7 +126,7 @@ public final class SecureCommand implements Callable<Integer> {
         if (!dryRun) {
             directory.renew(names);
         }
-        as.print(
+        output.print(
                 Map.of("names", names, "dry_run", dryRun),
                 "%s the certificate for %s"
                         .formatted(dryRun ? "would renew" : "renewed", String.join(", ", names)));
@@ -139,21 +139,21 @@ public final class SecureCommand implements Callable<Integer> {
         }
         PasswordReset reset = directory.passwordReset();
         if (dryRun) {
-            as.print(
+            output.print(
                     Map.of("user", admin, "dry_run", true), "would reset the password of " + admin);
             return;
         }
         String password = SecretGenerator.password();
         reset.request(admin, password);
         directory.updateClients(admin, password);
-        as.print(
+        output.print(
                 Map.of("user", admin, "password", password),
                 "user      %s%npassword  %s%n%nRestart the node to apply the new password."
                         .formatted(admin, password));
     }
 
     private void printPlan(String admin, List<String> names) {
-        as.print(
+        output.print(
                 Map.of("user", admin, "names", names, "dry_run", true),
                 "would secure %s, with the user %s and a certificate for %s"
                         .formatted(data, admin, String.join(", ", names)));

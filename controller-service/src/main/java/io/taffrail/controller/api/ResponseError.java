@@ -21,8 +21,8 @@ record ResponseError(short code, @Nullable String message) {
         return reply instanceof Rejected rejected ? of(rejected.rejected()) : NONE;
     }
 
-    static ResponseError of(Rejection rejected) {
-        return new ResponseError(ErrorTable.code(rejected.reason()), rejected.message());
+    static ResponseError of(Rejection rejection) {
+        return new ResponseError(ErrorTable.code(rejection.reason()), rejection.message());
     }
 
     static ResponseError of(ErrorCode reason, String message) {

@@ -49,11 +49,11 @@ final class RequestedElections {
         boolean isForAll = requested == null;
         Set<PartitionName> names = isForAll ? all(image) : new LinkedHashSet<>(requested);
         for (PartitionName name : names) {
-            Rejection rejected = elections.electOrReject(name);
+            Rejection rejection = elections.electOrReject(name);
             boolean isNeeded =
-                    rejected == null || rejected.reason() != ErrorCode.ELECTION_NOT_NEEDED;
+                    rejection == null || rejection.reason() != ErrorCode.ELECTION_NOT_NEEDED;
             if (isNeeded || !isForAll) {
-                elections.outcomes.add(new PartitionOutcome(name, rejected));
+                elections.outcomes.add(new PartitionOutcome(name, rejection));
             }
         }
         return new Decision<>(elections.events, new PartitionOutcomes(elections.outcomes));

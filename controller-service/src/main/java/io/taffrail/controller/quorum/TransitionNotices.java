@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransitionNotices implements AutoCloseable {
 
-    /** The whole notice. HTTP/2 begins with a different letter. */
+    /** The notice is this one byte. Ratis traffic is HTTP/2, whose preface begins with 'P'. */
     static final byte NOTICE = 'T';
 
     private static final Logger LOG = LoggerFactory.getLogger(TransitionNotices.class);

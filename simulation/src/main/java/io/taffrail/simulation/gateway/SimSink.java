@@ -26,9 +26,9 @@ abstract class SimSink implements RecordSink {
     public void reset(TopicPartition partition, long fromOffset, long toOffset) {}
 
     @Override
-    public void rejected(Rejection rejected) {
-        if (!rejected.reason().isUnknownTopic()) {
-            throw new Violation("a stream ended: %s", rejected);
+    public void rejected(Rejection rejection) {
+        if (!rejection.reason().isUnknownTopic()) {
+            throw new Violation("a stream ended: %s", rejection);
         }
     }
 

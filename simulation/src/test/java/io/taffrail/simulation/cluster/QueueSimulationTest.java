@@ -53,7 +53,7 @@ class QueueSimulationTest {
     @Tag("swarm")
     @CsvSource({
         "a failed dead letter counts as written, DeadLetters, isWritten, TRUE",
-        "the next record of a key does not wait for the write, Queue, mustFollowStoredOutcomes, NOTHING",
+        "the next record of a key does not wait for the write, Queue, mustReplicateBeforeDelivery, NOTHING",
         "a late write replaces a newer one, StateTable, isNewer, TRUE",
         "the state log is read before it is complete, StateTable, isFullyVisible, TRUE",
     })

@@ -76,9 +76,9 @@ final class ShareFetchHandler implements ApiHandler {
                 new ShareSessions.Member(
                         Objects.requireNonNullElse(request.groupId(), ""),
                         Objects.requireNonNullElse(request.memberId(), ""));
-        GatewayFetch ofGateway = GatewayFetch.of(request);
+        GatewayFetch gatewayFetch = GatewayFetch.of(request);
         var acknowledgements = new ShareAcknowledgements(request.isRenewAck());
-        List<QueueKey> named = new ArrayList<>();
+        List<QueueKey> requestedKeys = new ArrayList<>();
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
                 var key =
@@ -86,7 +86,7 @@ final class ShareFetchHandler implements ApiHandler {
                                 member.group(),
                                 WireIds.java(topic.topicId()),
                                 partition.partitionIndex());
-                named.add(key);
+                requestedKeys.add(key);
                 partition
                         .acknowledgementBatches()
                         .forEach(each ->
@@ -100,19 +100,19 @@ final class ShareFetchHandler implements ApiHandler {
         Rejection rejection = sessions.validate(member);
         if (rejection == null) {
             rejection =
-                    ofGateway != null
-                            ? ofGateway.rejection()
-                            : enter(exchange, request, member, acknowledgements);
+                    gatewayFetch != null
+                            ? gatewayFetch.rejection()
+                            : openOrResumeSession(exchange, request, member, acknowledgements);
         }
         if (rejection != null) {
             exchange.respond(
                     new ShareFetchResponseData()
                             .setErrorCode(ErrorTable.code(rejection.reason()))
                             .setErrorMessage(rejection.message()));
-        } else if (ofGateway != null) {
-            serveGateway(exchange, request, ofGateway, named);
+        } else if (gatewayFetch != null) {
+            serveGateway(exchange, request, gatewayFetch, requestedKeys);
         } else {
-            serveMember(exchange, request, member, named, acknowledgements);
+            serveMember(exchange, request, member, requestedKeys, acknowledgements);
         }
     }
 
@@ -120,18 +120,19 @@ final class ShareFetchHandler implements ApiHandler {
             Exchange exchange,
             ShareFetchRequestData request,
             ShareSessions.Member member,
-            List<QueueKey> named,
+            List<QueueKey> requestedKeys,
             ShareAcknowledgements acknowledgements) {
-        List<QueueKey> keys = sessions.update(member, named, forgotten(request, member.group()));
+        List<QueueKey> keys =
+                sessions.update(member, requestedKeys, forgotten(request, member.group()));
         var acknowledged = acknowledgements.apply(exchange, queues, member.id());
         boolean isClosing = request.shareSessionEpoch() == ShareSessions.CLOSE;
         if (isClosing) {
             sessions.close(member);
         }
-        AcquireOptions demand = demand(exchange, request, QueueCommand.GROUP_DEFAULT, null);
+        AcquireOptions options = options(exchange, request, QueueCommand.GROUP_DEFAULT, null);
         var fetched =
                 !isClosing && !request.isRenewAck() && request.maxRecords() > 0
-                        ? fetch(exchange, keys, demand, request.maxWaitMs(), true)
+                        ? fetch(exchange, keys, options, request.maxWaitMs(), true)
                         : CompletableFuture.completedFuture(List.<QueueFetch.Result>of());
         var _ =
                 fetched.thenAcceptBothAsync(
@@ -141,7 +142,11 @@ final class ShareFetchHandler implements ApiHandler {
                                         exchange,
                                         () ->
                                                 response(
-                                                        exchange, demand, named, results, acks,
+                                                        exchange,
+                                                        options,
+                                                        requestedKeys,
+                                                        results,
+                                                        acks,
                                                         true)),
                         exchange.executor());
     }
@@ -149,8 +154,8 @@ final class ShareFetchHandler implements ApiHandler {
     private void serveGateway(
             Exchange exchange,
             ShareFetchRequestData request,
-            GatewayFetch options,
-            List<QueueKey> named) {
+            GatewayFetch gatewayFetch,
+            List<QueueKey> requestedKeys) {
         WorkerSession session = exchange.isFromNode() ? WorkerSession.of(request) : null;
         if (session != null && session.step() != WorkerSession.Step.FETCH) {
             sessions.close(ShareSessions.Member.of(request.groupId(), session), session.step());
@@ -159,24 +164,30 @@ final class ShareFetchHandler implements ApiHandler {
         }
         WorkerLocks worker =
                 session == null ? null : sessions.enter(request.groupId(), session, exchange);
-        AcquireOptions demand = demand(exchange, request, options.lockMs(), worker);
-        var fetched = fetch(exchange, new ArrayList<>(named), demand, request.maxWaitMs(), false);
+        AcquireOptions options = options(exchange, request, gatewayFetch.lockMs(), worker);
+        var fetched =
+                fetch(
+                        exchange,
+                        new ArrayList<>(requestedKeys),
+                        options,
+                        request.maxWaitMs(),
+                        false);
         var _ =
                 fetched.thenAcceptAsync(
                         results ->
                                 respond(
                                         exchange,
-                                        () -> toGateway(exchange, session, demand, results)),
+                                        () -> gatewayResponse(exchange, session, options, results)),
                         exchange.executor());
     }
 
-    private ShareFetchResponseData toGateway(
+    private ShareFetchResponseData gatewayResponse(
             Exchange exchange,
             @Nullable WorkerSession session,
-            AcquireOptions demand,
+            AcquireOptions options,
             List<QueueFetch.Result> results) {
-        var response = response(exchange, demand, List.of(), results, Map.of(), false);
-        WorkerLocks worker = demand.worker();
+        var response = response(exchange, options, List.of(), results, Map.of(), false);
+        WorkerLocks worker = options.worker();
         if (session != null && worker != null) {
             String group = exchange.request(ShareFetchRequestData.class).groupId();
             List<QueueKey> locked =
@@ -194,7 +205,7 @@ final class ShareFetchHandler implements ApiHandler {
         exchange.attempt(() -> exchange.respond(response.get()));
     }
 
-    private AcquireOptions demand(
+    private AcquireOptions options(
             Exchange exchange,
             ShareFetchRequestData request,
             long lockMs,
@@ -208,7 +219,7 @@ final class ShareFetchHandler implements ApiHandler {
                 worker);
     }
 
-    private @Nullable Rejection enter(
+    private @Nullable Rejection openOrResumeSession(
             Exchange exchange,
             ShareFetchRequestData request,
             ShareSessions.Member member,
@@ -245,9 +256,9 @@ final class ShareFetchHandler implements ApiHandler {
     private CompletableFuture<List<QueueFetch.Result>> fetch(
             Exchange exchange,
             List<QueueKey> keys,
-            AcquireOptions demand,
+            AcquireOptions options,
             int maxWaitMs,
-            boolean isOfMember) {
+            boolean isFromMember) {
         List<QueueFetch.Result> denied = new ArrayList<>();
         keys.removeIf(key -> {
             Rejection denial = ShareAcknowledgements.denial(exchange, queues, key);
@@ -256,11 +267,11 @@ final class ShareFetchHandler implements ApiHandler {
         // Start at a random partition: with a shared counter, a queue could always start at the
         // same one.
         Collections.rotate(keys, ThreadLocalRandom.current().nextInt());
-        var fetch = new QueueFetch(queues, demand, isOfMember);
+        var fetch = new QueueFetch(queues, options, isFromMember);
         int waitMs =
                 Math.min(
                         maxWaitMs,
-                        isOfMember && demand.isStrict() && hasOtherLeaders(keys)
+                        isFromMember && options.isStrict() && hasOtherLeaders(keys)
                                 ? ROTATING_WAIT_MS_MAX
                                 : WAIT_MS_MAX);
         var done = fetch.begin(keys);
@@ -290,17 +301,17 @@ final class ShareFetchHandler implements ApiHandler {
 
     private ShareFetchResponseData response(
             Exchange exchange,
-            AcquireOptions demand,
-            List<QueueKey> named,
+            AcquireOptions options,
+            List<QueueKey> requestedKeys,
             List<QueueFetch.Result> results,
             Map<QueueKey, QueueResult> acknowledged,
-            boolean isOfMember) {
+            boolean isFromMember) {
         var response =
-                new ShareFetchResponseData().setAcquisitionLockTimeoutMs((int) demand.lockMs());
+                new ShareFetchResponseData().setAcquisitionLockTimeoutMs((int) options.lockMs());
         Map<QueueKey, PartitionData> parts = new HashMap<>();
         Function<QueueKey, PartitionData> part =
                 key -> parts.computeIfAbsent(key, _ -> add(response, key));
-        named.forEach(key -> parts.computeIfAbsent(key, _ -> add(response, key)));
+        requestedKeys.forEach(key -> parts.computeIfAbsent(key, _ -> add(response, key)));
         acknowledged.forEach((key, result) -> {
             Rejection error = result.error();
             if (error != null) {
@@ -309,7 +320,7 @@ final class ShareFetchHandler implements ApiHandler {
                         .setAcknowledgeErrorMessage(error.message());
             }
         });
-        WorkerLocks worker = demand.worker();
+        WorkerLocks worker = options.worker();
         boolean isGone = !exchange.isConnected() || (worker != null && worker.isClosed());
         for (QueueFetch.Result result : results) {
             QueueDelivery delivery = result.delivery();
@@ -319,7 +330,7 @@ final class ShareFetchHandler implements ApiHandler {
                             : ShareAcknowledgements.denial(exchange, queues, result.key());
             PartitionData data = part.apply(result.key());
             if (delivery != null && (error != null || isGone)) {
-                queues.returnUndelivered(result.key(), demand.holder(), delivery);
+                queues.returnUndelivered(result.key(), options.holder(), delivery);
             } else if (delivery != null) {
 
                 setDelivery(data, delivery);
@@ -327,7 +338,7 @@ final class ShareFetchHandler implements ApiHandler {
             if (error != null) {
                 // Kafka's consumer fails on fetch errors that it does not expect.
                 boolean isUnexpected =
-                        isOfMember
+                        isFromMember
                                 && (error.reason() == ErrorCode.REQUEST_TIMED_OUT
                                         || error.reason() == ErrorCode.GROUP_ID_NOT_FOUND);
                 data.setErrorCode(

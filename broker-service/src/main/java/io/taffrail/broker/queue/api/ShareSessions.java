@@ -133,15 +133,15 @@ final class ShareSessions {
         if (worker.isClosed()) {
             return HeldLocks.NOTHING;
         }
-        HeldLocks holding = worker.holding();
+        HeldLocks heldLocks = worker.heldLocks();
         if (!exchange.isConnected()) {
             close(member);
-        } else if (holding.equals(HeldLocks.NOTHING)) {
+        } else if (heldLocks.equals(HeldLocks.NOTHING)) {
             close(member, WorkerSession.Step.KEEP);
         } else {
             var _ = update(member, locked, List.of());
         }
-        return holding;
+        return heldLocks;
     }
 
     /** Checks and advances the epoch of a later request. */

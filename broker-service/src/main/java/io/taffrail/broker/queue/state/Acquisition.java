@@ -23,9 +23,9 @@ public final class Acquisition {
     /**
      * @param limit the maximum to which {@code wanted} may be exceeded to finish a batch
      */
-    private Acquisition(AcquireOptions demand, long lockMs, int wanted, int limit) {
-        this.holder = demand.holder();
-        this.worker = demand.worker();
+    private Acquisition(AcquireOptions options, long lockMs, int wanted, int limit) {
+        this.holder = options.holder();
+        this.worker = options.worker();
         this.lockMs = lockMs;
         this.wanted = wanted;
         this.limit = limit;
@@ -89,21 +89,24 @@ public final class Acquisition {
     /**
      * @param members the number of members that compete for the locks; each gets an equal share
      */
-    static Acquisition of(AcquireOptions demand, int members, Runs runs, QueueSettings settings) {
+    static Acquisition of(AcquireOptions options, int members, Runs runs, QueueSettings settings) {
         int capacity =
                 settings.isOrdered()
                         ? Math.min(settings.locksMax(), runs.readyRecords + runs.acquiredRecords)
                         : settings.locksMax();
         int share = Math.max(1, Math.ceilDiv(capacity, members));
         int free = settings.isPaused() ? 0 : settings.locksMax() - runs.acquiredRecords;
-        WorkerLocks worker = demand.worker();
+        WorkerLocks worker = options.worker();
         if (worker != null) {
             free = Math.min(free, worker.room());
         }
-        int wanted = Math.min(demand.recordsMax(), Math.min(share, free));
-        int limit = demand.isStrict() || settings.isOrdered() ? wanted : Math.min(2 * share, free);
+        int wanted = Math.min(options.recordsMax(), Math.min(share, free));
+        int limit = options.isStrict() || settings.isOrdered() ? wanted : Math.min(2 * share, free);
         return new Acquisition(
-                demand, demand.lockMs() < 0 ? settings.lockMs() : demand.lockMs(), wanted, limit);
+                options,
+                options.lockMs() < 0 ? settings.lockMs() : options.lockMs(),
+                wanted,
+                limit);
     }
 
     /** The first ready run from that offset on that this request may lock. */

@@ -427,8 +427,8 @@ public final class SharePartition {
         return new Snapshot(wallMs, frontier, epochs, totals, runs.unfinished(nowMs));
     }
 
-    public Acquisition begin(AcquireOptions demand, int members) {
-        return Acquisition.of(demand, members, runs, settings);
+    public Acquisition begin(AcquireOptions options, int members) {
+        return Acquisition.of(options, members, runs, settings);
     }
 
     public boolean acquire(Acquisition to, long first, long last, long nowMs) {

@@ -33,7 +33,7 @@ public final class WorkerLocks {
         isPassedOver = false;
     }
 
-    public synchronized HeldLocks holding() {
+    public synchronized HeldLocks heldLocks() {
         return new HeldLocks(
                 records,
                 isLimited() && lastAttempts > 0,
@@ -54,7 +54,7 @@ public final class WorkerLocks {
     }
 
     synchronized int room() {
-        return isClosed ? 0 : holding().room(request.limit());
+        return isClosed ? 0 : heldLocks().room(request.limit());
     }
 
     /** Whether another of its records could make a last attempt fail. */

@@ -28,7 +28,8 @@ public final class KeptRecords implements AutoCloseable {
     private final RetryableBatches retryable;
     private final Tombstones tombstones;
     private final Target target;
-    private final BatchFilter sieve = new BatchFilter(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
+    private final BatchFilter batchFilter =
+            new BatchFilter(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
     private final BatchHeader header = new BatchHeader();
     private final BatchFilter.RecordSelector choice = this::isKept;
 
@@ -106,7 +107,7 @@ public final class KeptRecords implements AutoCloseable {
             recordsKept += header.recordCount();
             emitRecords(buffer, position);
         } else {
-            sieve(buffer, position);
+            filterBatch(buffer, position);
         }
     }
 
@@ -131,8 +132,8 @@ public final class KeptRecords implements AutoCloseable {
             emit(buffer, position);
         } else {
             hasChanged = true;
-            sieve.filter(buffer, position, _ -> true);
-            emit(sieve.rewritten(buffer, position, horizonMs()), 0);
+            batchFilter.filter(buffer, position, _ -> true);
+            emit(batchFilter.rewritten(buffer, position, horizonMs()), 0);
         }
     }
 
@@ -158,25 +159,26 @@ public final class KeptRecords implements AutoCloseable {
         return retryable.contains(header);
     }
 
-    private void sieve(ByteBuffer buffer, int position) throws IOException, CorruptBatchException {
+    private void filterBatch(ByteBuffer buffer, int position)
+            throws IOException, CorruptBatchException {
         boolean hasDeleteHorizon = header.hasDeleteHorizon();
         // A tombstone beyond the range of the key map may still have its value in the log.
         boolean isRead = header.nextOffset() <= readUpToOffset;
         mayDropTombstones = isRead && hasDeleteHorizon && isOverdue();
-        sieve.filter(buffer, position, choice);
-        recordsRead += sieve.recordsRead();
-        recordsKept += sieve.recordsKept();
-        if (sieve.recordsKept() == 0) {
+        batchFilter.filter(buffer, position, choice);
+        recordsRead += batchFilter.recordsRead();
+        recordsKept += batchFilter.recordsKept();
+        if (batchFilter.recordsKept() == 0) {
             dropRecords();
-        } else if (isRead && sieve.hasTombstones() && !hasDeleteHorizon) {
+        } else if (isRead && batchFilter.hasTombstones() && !hasDeleteHorizon) {
             hasChanged = true;
-            emitRecords(sieve.rewritten(buffer, position, horizonMs()), 0);
-        } else if (sieve.recordsKept() < sieve.recordsRead()) {
+            emitRecords(batchFilter.rewritten(buffer, position, horizonMs()), 0);
+        } else if (batchFilter.recordsKept() < batchFilter.recordsRead()) {
             hasChanged = true;
             emitRecords(
                     hasExpired
-                            ? sieve.rewritten(buffer, position, ExpiryMark.HORIZON_MS)
-                            : sieve.rewritten(buffer, position),
+                            ? batchFilter.rewritten(buffer, position, ExpiryMark.HORIZON_MS)
+                            : batchFilter.rewritten(buffer, position),
                     0);
         } else {
             emitRecords(buffer, position);
@@ -276,6 +278,6 @@ public final class KeptRecords implements AutoCloseable {
 
     @Override
     public void close() {
-        sieve.close();
+        batchFilter.close();
     }
 }

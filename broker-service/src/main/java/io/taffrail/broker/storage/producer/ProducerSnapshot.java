@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
  *   10  last append, ms        int64   by the broker's clock
  *   18  open transaction from  int64   -1 for none
  *       coordinator epoch      int32   of its last marker, -1 for none; in version 2 only
- *   26  batch count            int32   0 to 5
+ *   26  batch count            int32   0 to 5; at position 30 in version 2
  *       per batch: first sequence int32, last sequence int32, first offset int64, last offset int64
  * </pre>
  *
@@ -31,7 +31,7 @@ import java.util.zip.CRC32C;
 public final class ProducerSnapshot {
 
     private static final short VERSION = 1;
-    private static final short WITH_COORDINATORS = 2;
+    private static final short VERSION_WITH_COORDINATOR_EPOCH = 2;
     private static final int CRC_AT = 2;
     private static final int BODY_AT = 6;
     private static final int PRODUCER_BYTES = 30;
@@ -41,12 +41,12 @@ public final class ProducerSnapshot {
 
     public static void write(Disk disk, Path path, ProducerStates states) throws IOException {
         int sizeBytes = BODY_AT + 4;
-        // Versions without transaction support can read only version 1.
+        // Releases without transaction support can read only version 1.
         short version = VERSION;
         for (ProducerEntry entry : states.entries()) {
             sizeBytes += PRODUCER_BYTES + BATCH_BYTES * entry.batchCount();
             if (entry.coordinatorEpoch() != ProducerEntry.NO_COORDINATOR) {
-                version = WITH_COORDINATORS;
+                version = VERSION_WITH_COORDINATOR_EPOCH;
             }
         }
         sizeBytes += version == VERSION ? 0 : Integer.BYTES * states.size();
@@ -56,7 +56,7 @@ public final class ProducerSnapshot {
                     .putShort(entry.epoch())
                     .putLong(entry.lastAppendMs())
                     .putLong(entry.txnFirstOffset());
-            if (version == WITH_COORDINATORS) {
+            if (version == VERSION_WITH_COORDINATOR_EPOCH) {
                 bytes.putInt(entry.coordinatorEpoch());
             }
             bytes.putInt(entry.batchCount());
@@ -87,23 +87,23 @@ public final class ProducerSnapshot {
             return false;
         }
         short version = bytes.getShort(0);
-        boolean hasCoordinators = version == WITH_COORDINATORS;
-        if (version != VERSION && !hasCoordinators || bytes.getInt(CRC_AT) != crcOf(bytes)) {
+        boolean hasCoordinatorEpoch = version == VERSION_WITH_COORDINATOR_EPOCH;
+        if (version != VERSION && !hasCoordinatorEpoch || bytes.getInt(CRC_AT) != crcOf(bytes)) {
             return false;
         }
         bytes.position(BODY_AT);
         for (int left = bytes.getInt(); left > 0; left--) {
-            states.put(readEntry(bytes, hasCoordinators));
+            states.put(readEntry(bytes, hasCoordinatorEpoch));
         }
         return true;
     }
 
-    private static ProducerEntry readEntry(ByteBuffer bytes, boolean hasCoordinators) {
+    private static ProducerEntry readEntry(ByteBuffer bytes, boolean hasCoordinatorEpoch) {
         long producerId = bytes.getLong();
         short epoch = bytes.getShort();
         long lastAppendMs = bytes.getLong();
         long txnFirstOffset = bytes.getLong();
-        int coordinatorEpoch = hasCoordinators ? bytes.getInt() : ProducerEntry.NO_COORDINATOR;
+        int coordinatorEpoch = hasCoordinatorEpoch ? bytes.getInt() : ProducerEntry.NO_COORDINATOR;
         int count = bytes.getInt();
         int[] firstSequences = new int[count];
         int[] lastSequences = new int[count];

@@ -44,12 +44,12 @@ public sealed interface AppendResult {
     record Rejected(Rejection rejected, List<RecordFault> records, Awaited awaited)
             implements AppendResult {
 
-        public Rejected(Rejection rejected, List<RecordFault> records) {
-            this(rejected, records, Awaited.NOTHING);
+        public Rejected(Rejection rejection, List<RecordFault> records) {
+            this(rejection, records, Awaited.NOTHING);
         }
 
-        public Rejected(Rejection rejected) {
-            this(rejected, List.of());
+        public Rejected(Rejection rejection) {
+            this(rejection, List.of());
         }
 
         /** Whether the batch would start a transaction in this partition and needs confirmation. */

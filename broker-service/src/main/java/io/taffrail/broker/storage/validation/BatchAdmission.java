@@ -66,8 +66,9 @@ public final class BatchAdmission {
         if (isBehind) {
             return BEHIND;
         }
-        Rejection rejected = validator.validate(request.batches(), request.origin(), config, nowMs);
-        if (rejected == null) {
+        Rejection rejection =
+                validator.validate(request.batches(), request.origin(), config, nowMs);
+        if (rejection == null) {
             return request.origin() == AppendOrigin.COORDINATOR
                     ? checkCoordinatorEpoch(request, leaderEpoch)
                     : null;
@@ -75,9 +76,9 @@ public final class BatchAdmission {
         if (validator.isRetriable()) {
             heldOrderingKeys.add(request.orderingKey());
             return faultsOfTurn.limit(
-                    new Rejected(rejected, validator.recordFaults(), Awaited.SCHEMAS));
+                    new Rejected(rejection, validator.recordFaults(), Awaited.SCHEMAS));
         }
-        return faultsOfTurn.limit(new Rejected(rejected, validator.recordFaults()));
+        return faultsOfTurn.limit(new Rejected(rejection, validator.recordFaults()));
     }
 
     private @Nullable Rejected checkCoordinatorEpoch(AppendRequest request, int leaderEpoch) {

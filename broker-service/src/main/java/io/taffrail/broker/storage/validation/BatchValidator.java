@@ -38,7 +38,7 @@ public final class BatchValidator {
 
     private long maxTimestamp;
     private int maxTimestampDelta;
-    private @Nullable RecordErrors faults;
+    private @Nullable RecordErrors recordErrors;
 
     public BatchValidator() {
         this(HeapLimits.OF_PROCESS, SharedPool.unlimited());
@@ -65,7 +65,7 @@ public final class BatchValidator {
      */
     @Nullable Rejection validate(
             ByteBuffer batches, AppendOrigin origin, LogConfig config, long nowMs) {
-        faults = null;
+        recordErrors = null;
         int position = batches.position();
         int sizeBytes = batches.remaining();
         if (sizeBytes < BatchHeader.SIZE_BYTES) {
@@ -76,9 +76,9 @@ public final class BatchValidator {
                             + BatchHeader.SIZE_BYTES);
         }
         header.wrap(batches, position);
-        Rejection rejected = validateHeader(sizeBytes, origin, config);
-        return rejected != null
-                ? rejected
+        Rejection rejection = validateHeader(sizeBytes, origin, config);
+        return rejection != null
+                ? rejection
                 : validateRecords(batches, position, origin, config, nowMs);
     }
 
@@ -213,16 +213,16 @@ public final class BatchValidator {
             reader.open(batches, position);
             for (int delta = 0; reader.next(); delta++) {
                 if (reader.offsetDelta() != delta) {
-                    faults = null;
+                    recordErrors = null;
                     return invalid("record " + delta + " has offset delta " + reader.offsetDelta());
                 }
                 long timestamp = reader.timestamp();
                 if (needsKey && !reader.hasKey()) {
-                    faults().addKeyless(delta);
+                    recordErrors().addKeyless(delta);
                 } else if (checksTimestamps
                         && timestamp != BatchHeader.NO_TIMESTAMP
                         && (timestamp < oldest || timestamp > newest)) {
-                    faults().addTimestamp(delta, timestamp, oldest, newest);
+                    recordErrors().addTimestamp(delta, timestamp, oldest, newest);
                 } else if (check != null) {
                     apply(check, delta);
                 }
@@ -232,13 +232,13 @@ public final class BatchValidator {
                 }
             }
         } catch (CorruptBatchException e) {
-            faults = null;
+            recordErrors = null;
             return new Rejection(
                     e.isTooLarge() ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.INVALID_RECORD,
                     String.valueOf(e.getMessage()));
         }
-        if (faults != null) {
-            return faults.rejected();
+        if (recordErrors != null) {
+            return recordErrors.rejected();
         }
         stamp(config, nowMs, maxSeen, maxSeenDelta);
         return null;
@@ -247,28 +247,28 @@ public final class BatchValidator {
     private void apply(RecordCheck check, int delta) {
         Verdict verdict = check.validate(reader);
         if (verdict != Verdict.VALID) {
-            faults().addViolation(delta, check, verdict, reader);
+            recordErrors().addViolation(delta, check, verdict, reader);
         }
     }
 
     /** Whether the last validated batch may be accepted once more schemas are known. */
     boolean isRetriable() {
-        RecordErrors known = faults;
+        RecordErrors known = recordErrors;
         return known != null && known.isRetriable();
     }
 
-    private RecordErrors faults() {
-        RecordErrors known = faults;
+    private RecordErrors recordErrors() {
+        RecordErrors known = recordErrors;
         if (known == null) {
             known = new RecordErrors();
-            faults = known;
+            recordErrors = known;
         }
         return known;
     }
 
     /** The records for which the last validated batch was rejected, if any. */
     List<RecordFault> recordFaults() {
-        RecordErrors known = faults;
+        RecordErrors known = recordErrors;
         return known == null ? List.of() : known.named();
     }
 

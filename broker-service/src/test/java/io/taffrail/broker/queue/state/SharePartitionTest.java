@@ -198,10 +198,10 @@ class SharePartitionTest {
         assertThat(receive(state, worker, 5, 0)).containsExactly(new Range(1, 2, 1));
         acknowledge(1, 1, Type.ACCEPT);
         acknowledge(2, 2, Type.RENEW);
-        assertThat(worker.holding().records()).isEqualTo(2);
+        assertThat(worker.heldLocks().records()).isEqualTo(2);
 
         state.releaseAll(worker, Type.RETURN, 0);
-        assertThat(worker.holding()).isEqualTo(HeldLocks.NOTHING);
+        assertThat(worker.heldLocks()).isEqualTo(HeldLocks.NOTHING);
         assertThat(receive(state, worker, 1, 0)).containsExactly(new Range(0, 0, 1));
     }
 
@@ -218,7 +218,7 @@ class SharePartitionTest {
         assertThat(receive(state, drained, 3, 0)).containsExactly(new Range(0, 0, 5));
         assertThat(receive(anotherPartition(), drained, 3, 0)).isEmpty();
         acknowledge(0, 0, Type.ACCEPT);
-        assertThat(drained.holding()).isEqualTo(HeldLocks.NOTHING);
+        assertThat(drained.heldLocks()).isEqualTo(HeldLocks.NOTHING);
     }
 
     @Test

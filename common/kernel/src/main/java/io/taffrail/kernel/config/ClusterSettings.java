@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives one value for each {@link DataSetting} from the brokers' static settings (decision 35).
- * Pure.
+ * Deterministic, without I/O.
  */
 public final class ClusterSettings {
 

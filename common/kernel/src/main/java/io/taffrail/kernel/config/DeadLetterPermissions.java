@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Dead letters are written with the permissions of the user who configured them. Pure. */
+/**
+ * Dead letters are written with the permissions of the user who configured them. Deterministic,
+ * without I/O.
+ */
 public final class DeadLetterPermissions {
 
     /** A group setting that only the controller writes: an encoded {@link Creator}. */

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The security that brokers and gateways declare when they register. Pure. */
+/**
+ * The security that brokers and gateways declare when they register. Deterministic, without I/O.
+ */
 public final class Protections {
 
     /** The name of a declared setting whose value is a comma-separated list. */

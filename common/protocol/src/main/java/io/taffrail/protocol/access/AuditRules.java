@@ -34,7 +34,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * Derives audit entries from a request and its response, for the APIs whose effects are not in the
- * metadata log. Pure.
+ * metadata log. Deterministic, without I/O.
  */
 final class AuditRules {
 

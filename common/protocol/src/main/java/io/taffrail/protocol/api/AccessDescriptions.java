@@ -28,7 +28,10 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Describes users, ACLs and quotas. Needs only the metadata, so any node can do it. Pure. */
+/**
+ * Describes users, ACLs and quotas. Needs only the metadata, so any node can do it. Deterministic,
+ * without I/O.
+ */
 public final class AccessDescriptions {
 
     private AccessDescriptions() {}

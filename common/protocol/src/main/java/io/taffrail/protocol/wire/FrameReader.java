@@ -21,7 +21,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     /** Holds a request with one batch of the producer's default size. */
     private static final int FIRST_CHUNK_BYTES = 17 * 1024;
 
-    private static final int TRUSTED_BYTES_MAX = 11 << 20;
+    private static final int PREALLOCATED_BYTES_MAX = 11 << 20;
 
     /** Decides when the next frame is read. Called on the event loop. */
     public interface Gate {
@@ -41,7 +41,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
                             ByteBufAllocator allocator, int frameBytes, int capacityBytes) {
                         // Do not preallocate a very large frame: its size is invalid if the peer
                         // uses another protocol.
-                        return frameBytes > TRUSTED_BYTES_MAX
+                        return frameBytes > PREALLOCATED_BYTES_MAX
                                 ? Gate.super.allocate(allocator, frameBytes, capacityBytes)
                                 : Unpooled.wrappedBuffer(new byte[frameBytes]).clear();
                     }
@@ -131,8 +131,8 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
 
     /** Continues with the input that was left at the gate. On the event loop. */
     public void resume() {
-        ChannelHandlerContext present = context;
-        if (isReading || present == null) {
+        ChannelHandlerContext ctx = context;
+        if (isReading || ctx == null) {
             return;
         }
         isReading = true;
@@ -140,14 +140,14 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         try {
             do {
                 ByteBuf in = input.isEmpty() ? Unpooled.EMPTY_BUFFER : input.element();
-                isStopped = isClosed || !readSome(present, in);
+                isStopped = isClosed || !readSome(ctx, in);
                 if (!input.isEmpty() && !in.isReadable()) {
                     input.remove().release();
                 }
             } while (!isStopped && !input.isEmpty());
         } catch (MalformedFrame malformed) {
             isClosed = true;
-            present.fireExceptionCaught(malformed);
+            ctx.fireExceptionCaught(malformed);
         } finally {
             isReading = false;
         }
@@ -162,7 +162,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns false if the gate is closed. */
-    private boolean readSome(ChannelHandlerContext present, ByteBuf in) {
+    private boolean readSome(ChannelHandlerContext ctx, ByteBuf in) {
         if (!isAdmitted) {
             if (!readPrefix(in)) {
                 return true;
@@ -187,7 +187,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
             return false;
         }
         if (current == null) {
-            current = gate.allocate(present.alloc(), length, capacityBytes);
+            current = gate.allocate(ctx.alloc(), length, capacityBytes);
             frame = current;
             for (int left = presentBytes; left > 0; left--) {
                 current.writeByte(key >> (Byte.SIZE * (left - 1)));
@@ -204,7 +204,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
             prefixBytesRead = 0;
             length = 0;
             key = 0;
-            present.fireChannelRead(current);
+            ctx.fireChannelRead(current);
         }
         return true;
     }
@@ -247,11 +247,11 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext present) {
+    public void channelInactive(ChannelHandlerContext ctx) {
         // The gate may still want the requests that arrived completely.
         resume();
         discard();
-        present.fireChannelInactive();
+        ctx.fireChannelInactive();
     }
 
     @Override

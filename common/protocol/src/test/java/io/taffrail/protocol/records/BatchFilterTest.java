@@ -52,13 +52,14 @@ class BatchFilterTest {
     @EnumSource(Compression.class)
     void theRetainedRecordsAreUnchanged(Compression codec) throws CorruptBatchException {
         ByteBuffer whole = batch(codec, 10, 3);
-        try (var sieve = new BatchFilter(1 << 20, 1 << 20)) {
-            sieve.filter(whole, 0, record -> record.offset() % 3 == 1);
-            assertThat(sieve.recordsKept()).isEqualTo(3);
-            assertThat(sieve.hasTombstones()).isTrue();
+        try (var batchFilter = new BatchFilter(1 << 20, 1 << 20)) {
+            batchFilter.filter(whole, 0, record -> record.offset() % 3 == 1);
+            assertThat(batchFilter.recordsKept()).isEqualTo(3);
+            assertThat(batchFilter.hasTombstones()).isTrue();
             String[] left = {"1 1 3 1", "4 4 -1 4", "7 7 3 7"};
-            assertThat(read(sieve.rewritten(whole, 0))).containsExactly(left);
-            assertThat(read(sieve.rewritten(whole, 0, TIME_MS + 86_400_000))).containsExactly(left);
+            assertThat(read(batchFilter.rewritten(whole, 0))).containsExactly(left);
+            assertThat(read(batchFilter.rewritten(whole, 0, TIME_MS + 86_400_000)))
+                    .containsExactly(left);
         }
     }
 
@@ -66,10 +67,10 @@ class BatchFilterTest {
     void aHighlyCompressedBatchNeedsLittleMemory() throws CorruptBatchException {
         ByteBuffer whole = batch(Compression.ZSTD, 400, 100_000);
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        try (var sieve = new BatchFilter(1 << 20, 1 << 30)) {
+        try (var batchFilter = new BatchFilter(1 << 20, 1 << 30)) {
             long before = threads.getCurrentThreadAllocatedBytes();
-            sieve.filter(whole, 0, record -> record.offset() > 0);
-            ByteBuffer left = sieve.rewritten(whole, 0);
+            batchFilter.filter(whole, 0, record -> record.offset() > 0);
+            ByteBuffer left = batchFilter.rewritten(whole, 0);
             long taken = threads.getCurrentThreadAllocatedBytes() - before;
             assertThat(left.remaining()).isLessThan(1 << 20);
             assertThat(taken).as("of 32 MB that it unpacks to").isLessThan(8 << 20);

@@ -1,4 +1,7 @@
-/** Topic definition files: reads and writes them, and computes the changes of an import. Pure. */
+/**
+ * Topic definition files: reads and writes them, and computes the changes of an import.
+ * Deterministic, without I/O.
+ */
 @NullMarked
 package io.taffrail.gateway.definition;
 

@@ -271,7 +271,7 @@ class RecordsConfiguration {
             GroupServices groups,
             QueueServices queues,
             LagWatch lags,
-            HttpAuthentication signIn,
+            HttpAuthentication authentication,
             OpenSockets sockets,
             GatewayTime time,
             MeterRegistry meters) {
@@ -288,7 +288,7 @@ class RecordsConfiguration {
                         groups,
                         queues,
                         lags,
-                        signIn.tokens(),
+                        authentication.tokens(),
                         time.clock(),
                         config.sockets(),
                         dropped),
@@ -351,12 +351,12 @@ class RecordsConfiguration {
     @Bean
     PeerClient peerClient(
             GatewayConfig config,
-            HttpAuthentication signIn,
+            HttpAuthentication authentication,
             WebServerTls tls,
             Environment environment) {
         return new PeerClient(
                 config.nodeId(),
-                signIn.proofs(),
+                authentication.proofs(),
                 tls.ofClient(),
                 environment.getProperty(SignInConfiguration.TRANSITION, Boolean.class, false));
     }

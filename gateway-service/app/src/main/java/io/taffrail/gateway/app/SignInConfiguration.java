@@ -89,13 +89,13 @@ class SignInConfiguration {
 
     /** Suppresses the warning about a non-loopback address if authentication is required. */
     @Bean
-    GuardedHttp guardedHttp(HttpAuthentication signIn) {
-        return signIn::isEnabled;
+    GuardedHttp guardedHttp(HttpAuthentication authentication) {
+        return authentication::isEnabled;
     }
 
     @Bean
-    TokensController tokensForPages(HttpAuthentication signIn, GatewayTime time) {
-        return new TokensController(signIn, time.clock());
+    TokensController tokensForPages(HttpAuthentication authentication, GatewayTime time) {
+        return new TokensController(authentication, time.clock());
     }
 
     @Bean
@@ -106,10 +106,10 @@ class SignInConfiguration {
     /** Runs after the origin filter. */
     @Bean
     FilterRegistrationBean<HttpAuthenticationFilter> everyRequest(
-            HttpAuthentication signIn, ObjectProvider<SocketUpgrades> upgrades) {
+            HttpAuthentication authentication, ObjectProvider<SocketUpgrades> upgrades) {
         // Filters are created with the web server, before the services that WebSockets use.
         HttpAuthenticationFilter filter =
-                signIn.filter(
+                authentication.filter(
                         RouteTable::mayBeOpen,
                         (call, problem) -> upgrades.getObject().reject(call, problem));
         var registration = new FilterRegistrationBean<>(filter);

@@ -38,7 +38,7 @@ class WebhooksConfiguration {
             GatewayProperties properties,
             QueueServices queues,
             CallerPermissions permissions,
-            HttpAuthentication signIn,
+            HttpAuthentication authentication,
             MeterRegistry meters) {
         var memory =
                 new DeliveryMemory(
@@ -49,7 +49,7 @@ class WebhooksConfiguration {
                                 properties.nodeId(),
                                 queues,
                                 permissions,
-                                signIn::unauthenticated,
+                                authentication::unauthenticated,
                                 new AllowList(properties.webhookTargets()),
                                 new SystemResolver(),
                                 memory,

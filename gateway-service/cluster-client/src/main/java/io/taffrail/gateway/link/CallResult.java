@@ -24,8 +24,8 @@ public sealed interface CallResult<T> {
         return new Success<>(value);
     }
 
-    static <T> CallResult<T> failure(Rejection rejected) {
-        return new Failure<>(rejected);
+    static <T> CallResult<T> failure(Rejection rejection) {
+        return new Failure<>(rejection);
     }
 
     static <T> CallResult<T> failure(ErrorCode reason, String message) {

@@ -24,9 +24,9 @@ public interface QueueSession {
     CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs);
 
     /** What the leaders last reported. */
-    HeldLocks holding();
+    HeldLocks heldLocks();
 
-    /** Updates {@link #holding}, and keeps the connections from becoming idle. */
+    /** Updates {@link #heldLocks}, and keeps the connections from becoming idle. */
     void refresh();
 
     /** Records that the worker is active. Any thread. */

@@ -165,8 +165,8 @@ final class DeliveredSink implements RecordSink {
     }
 
     @Override
-    public void rejected(Rejection rejected) throws IOException {
-        sink.rejected(rejected);
+    public void rejected(Rejection rejection) throws IOException {
+        sink.rejected(rejection);
     }
 
     @Override

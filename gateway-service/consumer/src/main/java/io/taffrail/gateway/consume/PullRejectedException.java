@@ -28,18 +28,18 @@ public final class PullRejectedException extends RuntimeException {
         CLUSTER
     }
 
-    private PullRejectedException(Reason reason, String message, @Nullable Rejection rejected) {
+    private PullRejectedException(Reason reason, String message, @Nullable Rejection rejection) {
         super(message, null, false, false);
         this.reason = reason;
-        this.rejected = rejected;
+        this.rejected = rejection;
     }
 
     static PullRejectedException of(Reason reason, String message) {
         return new PullRejectedException(reason, message, null);
     }
 
-    static PullRejectedException by(Rejection rejected) {
-        return new PullRejectedException(Reason.CLUSTER, rejected.message(), rejected);
+    static PullRejectedException by(Rejection rejection) {
+        return new PullRejectedException(Reason.CLUSTER, rejection.message(), rejection);
     }
 
     public Reason reason() {

@@ -13,8 +13,8 @@ public final class DeliveryMemory {
 
     private final long bytesMax;
     private int accounts;
-    private long ownBytes;
-    private long sharedBytes;
+    private long totalDedicatedBytes;
+    private long totalSharedBytes;
 
     public DeliveryMemory(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -25,7 +25,7 @@ public final class DeliveryMemory {
     }
 
     public synchronized long takenBytes() {
-        return ownBytes + sharedBytes;
+        return totalDedicatedBytes + totalSharedBytes;
     }
 
     public synchronized Account open() {
@@ -33,7 +33,10 @@ public final class DeliveryMemory {
         return new Account();
     }
 
-    /** How much of the shared half may be in use for a webhook to take more. */
+    /**
+     * A webhook gets shared memory only while less than this many quarters of the shared half are
+     * in use.
+     */
     public enum Priority {
         /** Its last request failed slowly, so it is likely to hold its memory for long. */
         HANGING(2),
@@ -52,21 +55,25 @@ public final class DeliveryMemory {
 
     /** The reservations of one webhook. */
     public final class Account {
-        private long own;
-        private long shared;
+        private long dedicatedBytes;
+        private long sharedBytes;
         private boolean isClosed;
 
-        private boolean fitsOwnPart(long bytes) {
-            return own + bytes <= bytesMax / 2 / accounts && ownBytes + bytes <= bytesMax / 2;
+        private boolean fitsDedicatedPart(long bytes) {
+            return dedicatedBytes + bytes <= bytesMax / 2 / accounts
+                    && totalDedicatedBytes + bytes <= bytesMax / 2;
         }
 
-        /** The shared half may be exceeded by one reservation, so a record of any size fits. */
+        /**
+         * A webhook may use a quarter of the shared half. The limits on that half may be exceeded
+         * by one reservation, so that a record of any size fits.
+         */
         public boolean hasRoom(long bytes, Priority priority) {
             synchronized (DeliveryMemory.this) {
                 return !isClosed
-                        && (fitsOwnPart(bytes)
-                                || (shared < bytesMax / 8
-                                        && sharedBytes < bytesMax / 8 * priority.quarters));
+                        && (fitsDedicatedPart(bytes)
+                                || (sharedBytes < bytesMax / 8
+                                        && totalSharedBytes < bytesMax / 8 * priority.quarters));
             }
         }
 
@@ -77,15 +84,15 @@ public final class DeliveryMemory {
         }
 
         /** For memory that is held indefinitely, and so must not come from the shared half. */
-        @Nullable Reservation takeOwn(long bytes) {
+        @Nullable Reservation takeDedicated(long bytes) {
             synchronized (DeliveryMemory.this) {
-                return fitsOwnPart(bytes) ? takeAnyway(bytes) : null;
+                return fitsDedicatedPart(bytes) ? takeAnyway(bytes) : null;
             }
         }
 
         Reservation takeAnyway(long bytes) {
             synchronized (DeliveryMemory.this) {
-                boolean isShared = !fitsOwnPart(bytes);
+                boolean isShared = !fitsDedicatedPart(bytes);
                 add(isShared, bytes);
                 return new Reservation(bytes, isShared);
             }
@@ -97,11 +104,11 @@ public final class DeliveryMemory {
             }
         }
 
-        /** Releases everything. Nothing is taken or released afterwards. */
+        /** Releases all reservations. Do not take or release any afterwards. */
         public void close() {
             synchronized (DeliveryMemory.this) {
-                add(true, -shared);
-                add(false, -own);
+                add(true, -sharedBytes);
+                add(false, -dedicatedBytes);
                 isClosed = true;
                 accounts--;
             }
@@ -109,11 +116,11 @@ public final class DeliveryMemory {
 
         private void add(boolean isShared, long bytes) {
             if (isShared) {
-                shared += bytes;
                 sharedBytes += bytes;
+                totalSharedBytes += bytes;
             } else {
-                own += bytes;
-                ownBytes += bytes;
+                dedicatedBytes += bytes;
+                totalDedicatedBytes += bytes;
             }
         }
     }

@@ -186,7 +186,7 @@ public final class Dispatcher {
             memory.release(lastDelivered.memory);
         }
         long bytes = delivery.memory().bytes();
-        Reservation reserved = bytes <= REPEATED_BYTES_MAX ? memory.takeOwn(bytes) : null;
+        Reservation reserved = bytes <= REPEATED_BYTES_MAX ? memory.takeDedicated(bytes) : null;
         lastDelivered = reserved == null ? null : new Retained(delivery.message(), reserved);
     }
 

@@ -59,7 +59,7 @@ public interface RecordSink {
     }
 
     /** The subscription ends with this error. */
-    void rejected(Rejection rejected) throws IOException;
+    void rejected(Rejection rejection) throws IOException;
 
     /** The subscription ends because its receiver fell too far behind. */
     void tooSlow() throws IOException;

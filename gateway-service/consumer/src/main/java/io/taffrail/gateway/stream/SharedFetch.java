@@ -233,8 +233,8 @@ final class SharedFetch {
         }
     }
 
-    private void fail(Rejection rejected) {
-        set(new Ring(NO_CHUNKS, ring.startOffset(), ring.endOffset(), rejected));
+    private void fail(Rejection rejection) {
+        set(new Ring(NO_CHUNKS, ring.startOffset(), ring.endOffset(), rejection));
         wakeAll();
     }
 

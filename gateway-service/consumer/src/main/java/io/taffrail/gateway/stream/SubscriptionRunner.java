@@ -348,21 +348,21 @@ public final class SubscriptionRunner {
         return false;
     }
 
-    private void onRejected(Cursor cursor, Rejection rejected) throws IOException {
+    private void onRejected(Cursor cursor, Rejection rejection) throws IOException {
         if (endsWithTopic(cursor)) {
             return;
         }
-        switch (Read.failure(rejected)) {
-            case Read.OutOfRange _ -> reset(cursor, rejected);
-            case Read.Failed _ -> end(rejected);
+        switch (Read.failure(rejection)) {
+            case Read.OutOfRange _ -> reset(cursor, rejection);
+            case Read.Failed _ -> end(rejection);
             // The next tick retries.
             case Read.NotAvailable _ -> mustRetry = true;
         }
     }
 
-    private void reset(Cursor cursor, Rejection rejected) throws IOException {
+    private void reset(Cursor cursor, Rejection rejection) throws IOException {
         if (options.onReset() == OnReset.CLOSE) {
-            end(rejected);
+            end(rejection);
             return;
         }
         boolean isToEnd = options.onReset() == OnReset.LATEST;
@@ -412,8 +412,8 @@ public final class SubscriptionRunner {
         return hasEnded;
     }
 
-    private void end(Rejection rejected) throws IOException {
+    private void end(Rejection rejection) throws IOException {
         hasEnded = true;
-        sink.rejected(rejected);
+        sink.rejected(rejection);
     }
 }

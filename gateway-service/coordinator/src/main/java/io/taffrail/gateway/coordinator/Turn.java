@@ -63,8 +63,8 @@ public interface Turn<E> {
         respond(reply, CallResult.of(value));
     }
 
-    default <R> void reject(Reply<R> reply, Rejection rejected) {
-        respond(reply, CallResult.failure(rejected));
+    default <R> void reject(Reply<R> reply, Rejection rejection) {
+        respond(reply, CallResult.failure(rejection));
     }
 
     default <R> void reject(Reply<R> reply, ErrorCode reason, String message) {

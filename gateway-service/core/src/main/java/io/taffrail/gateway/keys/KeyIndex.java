@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 /**
  * Maps each key's hash to the offset of its latest record, in a hash table with linear probing. A
  * slot has three longs: the two halves of the hash, and the offset plus one, which is 0 in an empty
- * slot. An optional fourth is the timestamp. Pure. It grows only on request, so that its owner can
- * account for the memory.
+ * slot. An optional fourth is the timestamp. Deterministic, without I/O. It grows only on request,
+ * so that its owner can account for the memory.
  */
 public final class KeyIndex {
 

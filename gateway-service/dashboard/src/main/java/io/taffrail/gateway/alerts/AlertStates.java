@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Decides when alerts fire and resolve: after a change has lasted for a delay. Pure. */
+/**
+ * Decides when alerts fire and resolve: after a change has lasted for a delay. Deterministic,
+ * without I/O.
+ */
 final class AlertStates {
 
     private final long delayMs;

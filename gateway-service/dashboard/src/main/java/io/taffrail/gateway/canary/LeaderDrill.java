@@ -252,9 +252,9 @@ public final class LeaderDrill {
         return operations
                 .reassign(List.of(new Move(CanaryRecords.PARTITION, order)), false)
                 .thenCompose(ordered -> {
-                    Rejection rejected = rejection(ordered);
-                    return rejected != null
-                            ? CompletableFuture.completedFuture(rejected)
+                    Rejection rejection = rejection(ordered);
+                    return rejection != null
+                            ? CompletableFuture.completedFuture(rejection)
                             : operations
                                     .electLeaders(false, List.of(CanaryRecords.PARTITION))
                                     .thenApply(LeaderDrill::rejection);
@@ -274,8 +274,8 @@ public final class LeaderDrill {
     }
 
     /** The controller's automatic leader rebalance may already have elected the replica. */
-    private static boolean isFailure(Rejection rejected) {
-        return rejected.reason() != ErrorCode.ELECTION_NOT_NEEDED;
+    private static boolean isFailure(Rejection rejection) {
+        return rejection.reason() != ErrorCode.ELECTION_NOT_NEEDED;
     }
 
     private static Rejection timedOut(int from, int to, boolean isElected) {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Describes each change of a user, ACL or quota in one sentence. Pure. */
+/** Describes each change of a user, ACL or quota in one sentence. Deterministic, without I/O. */
 final class AccessSentences {
 
     /** Audited operations, and changes of accounts. */

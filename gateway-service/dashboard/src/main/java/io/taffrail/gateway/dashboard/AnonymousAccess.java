@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /**
  * Determines which listeners accept unauthenticated clients, from this gateway's settings. A
  * listener has the same settings on other nodes, because nodes use them to connect to each other.
- * Pure.
+ * Deterministic, without I/O.
  *
  * @param settings the settings in the gateway's properties file, with Kafka's names
  * @param isTransition whether a security transition is in progress, during which all listeners

@@ -13,7 +13,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Finds overdue backups, unfinished restores and restored records that will expire. Pure. */
+/**
+ * Finds overdue backups, unfinished restores and restored records that will expire. Deterministic,
+ * without I/O.
+ */
 final class BackupFindings {
 
     private BackupFindings() {}

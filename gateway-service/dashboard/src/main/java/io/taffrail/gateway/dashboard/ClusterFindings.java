@@ -22,7 +22,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds problems with nodes, disks and partitions, and their remedies. Pure. */
+/**
+ * Finds problems with nodes, disks and partitions, and their remedies. Deterministic, without I/O.
+ */
 final class ClusterFindings {
 
     /** The history event that marks the start of a broker's downtime. */

@@ -7,7 +7,7 @@ import io.taffrail.protocol.wire.BrokerCompaction.Log;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds logs that grow because a broker does not compact them. Pure. */
+/** Finds logs that grow because a broker does not compact them. Deterministic, without I/O. */
 final class CompactionFindings {
 
     private static final String EFFECT = "Compacted topics keep growing and take longer to read.";

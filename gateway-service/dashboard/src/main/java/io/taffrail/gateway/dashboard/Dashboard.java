@@ -72,8 +72,8 @@ public final class Dashboard {
     private final OtherProblems others;
     private final int partitionsMax;
     private final OpenListeners.Bound listensOn;
-    private final TimeSeriesStore book = new TimeSeriesStore();
-    private final SeriesRecorder recorder = new SeriesRecorder(book);
+    private final TimeSeriesStore store = new TimeSeriesStore();
+    private final SeriesRecorder recorder = new SeriesRecorder(store);
     private final AtomicBoolean isRecording = new AtomicBoolean();
     private final AtomicBoolean hasQueriedFencingTimes = new AtomicBoolean();
     private final NodeStateTimes states = new NodeStateTimes();
@@ -177,22 +177,22 @@ public final class Dashboard {
 
     /** The end of the last point of these series, in epoch milliseconds. */
     public long endMs(Channel.Series requested) {
-        return book.endMs(requested.resolution());
+        return store.endMs(requested.resolution());
     }
 
     /** All points of these series. */
     public SeriesView whole(Channel.Series requested) {
-        return book.whole(requested.resolution(), names(requested));
+        return store.whole(requested.resolution(), names(requested));
     }
 
     /** The points of these series after a time. */
     public SeriesView since(Channel.Series requested, long endMs) {
-        return book.since(requested.resolution(), names(requested), endMs);
+        return store.since(requested.resolution(), names(requested), endMs);
     }
 
     private Collection<String> names(Channel.Series requested) {
         return requested.names().isEmpty()
-                ? SeriesRecorder.clusterSeries(book.names())
+                ? SeriesRecorder.clusterSeries(store.names())
                 : requested.names();
     }
 

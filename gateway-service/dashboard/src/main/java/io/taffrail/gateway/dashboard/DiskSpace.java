@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** How much space a disk has left. Pure. */
+/** How much space a disk has left. Deterministic, without I/O. */
 final class DiskSpace {
 
     private static final int PERCENT_LEFT_MIN = 10;

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Describes an entry of the cluster's history in one sentence. Pure. */
+/** Describes an entry of the cluster's history in one sentence. Deterministic, without I/O. */
 final class EventSentences {
 
     private static final JsonMapper JSON = JsonMapper.shared();

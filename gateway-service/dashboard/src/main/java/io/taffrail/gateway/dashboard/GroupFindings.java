@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Diagnoses why a group is lagging, and its other problems. Pure. */
+/** Diagnoses why a group is lagging, and its other problems. Deterministic, without I/O. */
 final class GroupFindings {
 
     /** A smaller lag is not reported. */

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the views of groups. Pure. */
+/** Builds the views of groups. Deterministic, without I/O. */
 final class GroupViewBuilder {
 
     private GroupViewBuilder() {}

@@ -13,7 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The health of the cluster, as summary sentences and as individual problems. Pure. */
+/**
+ * The health of the cluster, as summary sentences and as individual problems. Deterministic,
+ * without I/O.
+ */
 final class HealthReport {
 
     /** The maximum number of groups whose problems are listed individually. */

@@ -9,33 +9,36 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
-/** Describes the health of the cluster in short sentences, the most severe first. Pure. */
+/**
+ * Describes the health of the cluster in short sentences, the most severe first. Deterministic,
+ * without I/O.
+ */
 final class HealthSentences {
 
     private static final int LAGGING_GROUPS_MAX = 3;
 
     private final List<String> bad = new ArrayList<>();
     private final List<String> warn = new ArrayList<>();
-    private final List<String> fine = new ArrayList<>();
+    private final List<String> ok = new ArrayList<>();
 
     private HealthSentences() {}
 
     /**
      * @param downBrokers registered brokers that are down
-     * @param silentBrokers live brokers that do not respond to this gateway
+     * @param unresponsiveBrokers live brokers that do not respond to this gateway
      * @param hasQuorum whether the controllers have a leader that responds
      * @param others the problems of writes and groups, the most severe first
      */
     static Health of(
             Counts counts,
             List<Integer> downBrokers,
-            List<Integer> silentBrokers,
+            List<Integer> unresponsiveBrokers,
             boolean hasQuorum,
             Map<Integer, Map<String, Disk>> disks,
             IntFunction<List<String>> largestTopics,
             List<Finding> others) {
         var sentences = new HealthSentences();
-        sentences.nodes(counts, downBrokers, silentBrokers, hasQuorum);
+        sentences.nodes(counts, downBrokers, unresponsiveBrokers, hasQuorum);
         sentences.partitions(counts);
         disks.forEach((broker, each) -> sentences.disks(broker, each, largestTopics));
         sentences.others(counts, others);
@@ -45,7 +48,7 @@ final class HealthSentences {
     private Health health() {
         List<String> all = new ArrayList<>(bad);
         all.addAll(warn);
-        all.addAll(fine);
+        all.addAll(ok);
         String level = !bad.isEmpty() ? "bad" : !warn.isEmpty() ? "warn" : "ok";
         return new Health(level, bad.size() + warn.size(), List.copyOf(all), List.of());
     }
@@ -53,7 +56,7 @@ final class HealthSentences {
     private void nodes(
             Counts counts,
             List<Integer> downBrokers,
-            List<Integer> silentBrokers,
+            List<Integer> unresponsiveBrokers,
             boolean hasQuorum) {
         if (!hasQuorum) {
             bad.add("no active controller is responding: topics and settings cannot be changed");
@@ -61,7 +64,7 @@ final class HealthSentences {
         if (counts.brokersUp() == 0) {
             bad.add("no broker is up");
         } else {
-            fine.add(count(counts.brokersUp(), "broker", "brokers") + " up");
+            ok.add(count(counts.brokersUp(), "broker", "brokers") + " up");
         }
         if (!downBrokers.isEmpty()) {
             boolean isOne = downBrokers.size() == 1;
@@ -71,11 +74,11 @@ final class HealthSentences {
                             + (isOne ? " is" : " are")
                             + " down");
         }
-        if (!silentBrokers.isEmpty()) {
-            boolean isOne = silentBrokers.size() == 1;
+        if (!unresponsiveBrokers.isEmpty()) {
+            boolean isOne = unresponsiveBrokers.size() == 1;
             warn.add(
                     (isOne ? "broker " : "brokers ")
-                            + ids(silentBrokers)
+                            + ids(unresponsiveBrokers)
                             + (isOne ? " does" : " do")
                             + " not respond to this gateway");
         }
@@ -104,7 +107,7 @@ final class HealthSentences {
                         counts.underReplicated(),
                         "under-replicated partition",
                         "under-replicated partitions");
-        (counts.underReplicated() > 0 ? warn : fine).add(underReplicated);
+        (counts.underReplicated() > 0 ? warn : ok).add(underReplicated);
     }
 
     private void disks(
@@ -137,6 +140,7 @@ final class HealthSentences {
                 bad.add(finding.brief());
             } else if (finding.impact() != Finding.Impact.NOT_COMPACTED
                     && finding.impact().compareTo(Finding.Impact.CONNECTOR_FAILED) <= 0) {
+                // Always listed. The impacts after CONNECTOR_FAILED concern queues and groups.
                 warn.add(finding.brief());
             } else if (!finding.needsAttention()) {
                 idle++;
@@ -146,9 +150,9 @@ final class HealthSentences {
         }
         Integer known = counts.groups();
         if (idle > 0) {
-            fine.add(count(idle, "group", "groups") + " without consumers");
+            ok.add(count(idle, "group", "groups") + " without consumers");
         } else if (groups == 0 && known != null && known > 0) {
-            fine.add("no consumer lag above " + (long) GroupFindings.LAG_S_MIN + " s");
+            ok.add("no consumer lag above " + (long) GroupFindings.LAG_S_MIN + " s");
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
  * Lists the listeners that other machines can reach and that accept unauthenticated clients, as far
  * as this gateway knows. Its own are checked by their bound address, and those of other nodes by
  * their advertised address. Another node's listener that is bound to every address but advertises
- * localhost is therefore missed; that node logs it. Pure.
+ * localhost is therefore missed; that node logs it. Deterministic, without I/O.
  */
 public final class OpenListeners {
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds what docs/guides/recovery.md covers: partitions without a complete replica, and stray logs.
- * Pure.
+ * Deterministic, without I/O.
  */
 final class RecoveryFindings {
 

@@ -15,18 +15,18 @@ final class SeriesRecorder {
     /** Lags from an older snapshot are not recorded. */
     private static final long GROUPS_AGE_MS_MAX = 15_000;
 
-    private final TimeSeriesStore book;
+    private final TimeSeriesStore store;
 
-    SeriesRecorder(TimeSeriesStore book) {
-        this.book = book;
+    SeriesRecorder(TimeSeriesStore store) {
+        this.store = store;
     }
 
     void record(
             ImageTally tally, BrokerPolls brokers, @Nullable GroupSnapshot snapshot, long nowMs) {
-        book.begin(nowMs);
+        store.begin(nowMs);
         rates("", brokers.rates());
-        book.putPeak("under_replicated", tally.underReplicated());
-        book.putPeak("offline", tally.offline());
+        store.putPeak("under_replicated", tally.underReplicated());
+        store.putPeak("offline", tally.offline());
         tally.image()
                 .brokers()
                 .forEach(broker -> {
@@ -39,31 +39,31 @@ final class SeriesRecorder {
         brokers.topics()
                 .forEach((topic, sample) -> {
                     String name = "topic/" + topic + "/";
-                    book.offer(
+                    store.offer(
                             name + "records_in", sample.recordsInPerS(), sample.isActive(), false);
-                    book.offer(name + "bytes_in", sample.bytesInPerS(), sample.isActive(), false);
+                    store.offer(name + "bytes_in", sample.bytesInPerS(), sample.isActive(), false);
                 });
         if (snapshot != null && nowMs - snapshot.atMs() <= GROUPS_AGE_MS_MAX) {
             groups(snapshot);
         }
-        book.end();
+        store.end();
     }
 
     /** A missing measurement leaves a gap instead of a zero. */
     private void rates(String prefix, @Nullable Rates measured) {
         if (measured != null) {
-            book.putMean(prefix + "records_in", measured.recordsInPerS());
-            book.putMean(prefix + "bytes_in", measured.bytesInPerS());
-            book.putMean(prefix + "bytes_out", measured.bytesOutPerS());
+            store.putMean(prefix + "records_in", measured.recordsInPerS());
+            store.putMean(prefix + "bytes_in", measured.bytesInPerS());
+            store.putMean(prefix + "bytes_out", measured.bytesOutPerS());
         }
     }
 
     private void stats(String prefix, @Nullable StatsWindow stats) {
         if (stats != null) {
-            book.putPeak(prefix + "heap_bytes", stats.jvm().heapUsedBytes());
+            store.putPeak(prefix + "heap_bytes", stats.jvm().heapUsedBytes());
             Double produceMs = stats.latestMeanMs("Produce");
             if (produceMs != null) {
-                book.putMean(prefix + "produce_ms", produceMs);
+                store.putMean(prefix + "produce_ms", produceMs);
             }
         }
     }
@@ -82,15 +82,15 @@ final class SeriesRecorder {
                 Double seconds = group.seconds();
                 boolean isActive = group.members() > 0 || group.records() > 0;
                 String name = "group/" + group.name() + "/";
-                book.offer(name + "lag_records", group.records(), isActive, true);
+                store.offer(name + "lag_records", group.records(), isActive, true);
                 if (seconds != null) {
-                    book.offer(name + "lag_seconds", seconds, isActive, true);
+                    store.offer(name + "lag_seconds", seconds, isActive, true);
                     worst = group.isAbandoned() ? worst : Math.max(worst, seconds);
                 }
             }
         }
         if (isKnown || worst > 0) {
-            book.putPeak("worst_lag_seconds", worst);
+            store.putPeak("worst_lag_seconds", worst);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Formats a setting's value with the unit that the suffix of its name implies: {@code retention.ms}
- * 604800000 is 7 d. The value stays exact. Pure.
+ * 604800000 is 7 d. The value stays exact. Deterministic, without I/O.
  */
 final class SettingUnits {
 

@@ -28,7 +28,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the views of topics. Pure.
+ * Builds the views of topics. Deterministic, without I/O.
  *
  * @param samples the counters of each topic, summed over all brokers
  * @param worst the group with the highest lag in each topic

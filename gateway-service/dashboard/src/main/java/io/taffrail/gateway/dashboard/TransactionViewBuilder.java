@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Combines the coordinators' and the leaders' views of open transactions. Pure. */
+/**
+ * Combines the coordinators' and the leaders' views of open transactions. Deterministic, without
+ * I/O.
+ */
 final class TransactionViewBuilder {
 
     /**

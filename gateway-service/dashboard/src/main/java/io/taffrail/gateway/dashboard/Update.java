@@ -18,7 +18,10 @@ public record Update(String type, JsonNode data) {
         return new Update("snapshot", view);
     }
 
-    /** The updates from one view of a channel to the next; empty without a change. Pure. */
+    /**
+     * The updates from one view of a channel to the next; empty without a change. Deterministic,
+     * without I/O.
+     */
     public static List<Update> between(Channel channel, JsonNode before, JsonNode after) {
         return switch (channel) {
             case Channel.Events _ -> newEvents(before, after);

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Filters, sorts and pages a list. Pure. */
+/** Filters, sorts and pages a list. Deterministic, without I/O. */
 final class ViewPaging {
 
     private ViewPaging() {}

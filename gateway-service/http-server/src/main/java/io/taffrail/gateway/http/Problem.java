@@ -111,9 +111,9 @@ public record Problem(
                 Math.ceilDiv(waitMs, MS_PER_S));
     }
 
-    public static Problem of(Rejection rejected) {
-        String detail = rejected.message();
-        return switch (rejected.reason()) {
+    public static Problem of(Rejection rejection) {
+        String detail = rejection.message();
+        return switch (rejection.reason()) {
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID ->
                     new Problem(
                             404, UNKNOWN_TOPIC, "unknown-topic", "Topic not found", detail, false);
@@ -121,8 +121,8 @@ public record Problem(
                     new Problem(400, 40002, "topic-exists", "Topic already exists", detail, false);
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE -> tooLarge(detail);
             case THROTTLING_QUOTA_EXCEEDED ->
-                    rejected.waitMs() > 0
-                            ? overQuota(detail, rejected.waitMs())
+                    rejection.waitMs() > 0
+                            ? overQuota(detail, rejection.waitMs())
                             : overloaded(detail);
             case INVALID_RECORD, INVALID_TIMESTAMP, OFFSET_METADATA_TOO_LARGE ->
                     unprocessable(detail);
@@ -210,19 +210,19 @@ public record Problem(
                     new Problem(503, RETRIABLE, "unavailable", "Not available", detail, true);
             // Kafka's other errors occur only between nodes, so they are server errors for an HTTP
             // client.
-            default -> internal(rejected);
+            default -> internal(rejection);
         };
     }
 
-    private static Problem internal(Rejection rejected) {
-        ErrorCode reason = rejected.reason();
+    private static Problem internal(Rejection rejection) {
+        ErrorCode reason = rejection.reason();
         boolean retryable = reason.isRetriable();
         return new Problem(
                 500,
                 retryable ? RETRIABLE : 50002,
                 "kafka-error",
                 "Kafka error",
-                reason + ": " + rejected.message(),
+                reason + ": " + rejection.message(),
                 retryable);
     }
 

@@ -25,9 +25,9 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** Throws unless the rejection is null. */
-    public static void orProblem(@Nullable Rejection rejected) {
-        if (rejected != null) {
-            throw new ProblemException(Problem.of(rejected));
+    public static void orProblem(@Nullable Rejection rejection) {
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
         }
     }
 

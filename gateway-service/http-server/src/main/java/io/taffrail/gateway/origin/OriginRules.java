@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides from its origin whether a request is served. A node may run without authentication, and a
  * browser lets any page send requests to any node that its user can reach. The rules therefore use
- * only headers that a page cannot set. Pure.
+ * only headers that a page cannot set. Deterministic, without I/O.
  */
 final class OriginRules {
 

@@ -5,7 +5,7 @@ import io.taffrail.protocol.records.KeyHash;
 
 /**
  * Maps the keys of one partition to the offsets of their entries. Retries are rare, so the rest of
- * an entry is read from the log when needed. Pure.
+ * an entry is read from the log when needed. Deterministic, without I/O.
  */
 final class KeyTable {
 

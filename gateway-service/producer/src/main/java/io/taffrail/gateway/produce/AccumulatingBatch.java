@@ -130,9 +130,9 @@ final class AccumulatingBatch {
         }
     }
 
-    void rejected(Rejection rejected) {
+    void rejected(Rejection rejection) {
         for (int i = 0; i < runs; i++) {
-            Objects.requireNonNull(sinks[i]).rejected(firstTags[i], counts[i], rejected);
+            Objects.requireNonNull(sinks[i]).rejected(firstTags[i], counts[i], rejection);
         }
     }
 }

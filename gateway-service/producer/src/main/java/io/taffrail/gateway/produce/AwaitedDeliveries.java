@@ -45,8 +45,8 @@ public final class AwaitedDeliveries implements Deliveries {
     }
 
     @Override
-    public void rejected(int firstTag, int count, Rejection rejected) {
-        Arrays.fill(rejections, firstTag, firstTag + count, rejected);
+    public void rejected(int firstTag, int count, Rejection rejection) {
+        Arrays.fill(rejections, firstTag, firstTag + count, rejection);
         countDown(count);
     }
 

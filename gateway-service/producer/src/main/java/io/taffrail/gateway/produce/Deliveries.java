@@ -17,5 +17,5 @@ public interface Deliveries {
      */
     void delivered(int firstTag, int count, int partition, long baseOffset, long logAppendTimeMs);
 
-    void rejected(int firstTag, int count, Rejection rejected);
+    void rejected(int firstTag, int count, Rejection rejection);
 }

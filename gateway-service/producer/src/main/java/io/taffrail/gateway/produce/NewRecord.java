@@ -36,7 +36,7 @@ public record NewRecord(
 
     private static final int HEADER_OVERHEAD_BYTES = 8;
 
-    /** A record whose request states nothing about its data, or that is already encoded. */
+    /** A record whose key and value have no declared format, or are already encoded. */
     public NewRecord(
             byte @Nullable [] key,
             byte @Nullable [] value,
@@ -101,8 +101,9 @@ public record NewRecord(
     }
 
     /**
-     * A copy with a key or value that the encoder has produced. The schema id stays in the header
-     * if that names the same schema and message type. Otherwise it stays in the prefix.
+     * A copy with an encoded key or value that begins with a schema id prefix. If the record's
+     * schema header names the same schema and message type, the prefix is removed. Otherwise the
+     * header is removed.
      */
     public NewRecord withPrefixed(boolean isKey, byte[] data, DataEncoder encoder) {
         SchemaHeader header = schemaHeader(isKey);

@@ -30,7 +30,7 @@ public interface CommitSteps<W extends WaitingWrite> {
     @Nullable TopicPartition lastPartition();
 
     /**
-     * Called when all records have been written.
+     * Called when the records of all writes in the group have been written, before the commit.
      *
      * @param positions the record positions of each write
      * @return additional records to write in the same transaction, or null
@@ -39,7 +39,7 @@ public interface CommitSteps<W extends WaitingWrite> {
             List<W> group, List<RecordPositions> positions, ProducerIdentity producer);
 
     /**
-     * Called when the last records have been written.
+     * Called when the additional records from {@link #last} have been written.
      *
      * @param mayCommit receives false to retry the writes; they are also retried if it receives no
      *     result

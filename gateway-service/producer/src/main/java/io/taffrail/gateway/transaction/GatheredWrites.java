@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** The writes that share a transaction, grouped by partition and consumer group. Pure. */
+/**
+ * The writes that share a transaction, grouped by partition and consumer group. Deterministic,
+ * without I/O.
+ */
 final class GatheredWrites {
 
     private final List<AtomicWrite> writes;

@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * The batches that a transaction writes to one partition, sent one at a time, and the write that
- * each record belongs to. Pure.
+ * each record belongs to. Deterministic, without I/O.
  */
 public final class PartitionRecords {
 

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks partitions that reject writes for a reason that the metadata does not show, such as a full
- * disk. Each attempt aborts the other writes of its transaction, so attempts back off. Pure.
+ * disk. Each attempt aborts the other writes of its transaction, so attempts back off.
+ * Deterministic, without I/O.
  */
 final class RejectingPartitions {
 

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The queue of writes that wait for a transaction. Decides which of them may share the next one. A
  * write that may have caused a rejection is retried alone, so that the others do not fail with it.
- * Pure.
+ * Deterministic, without I/O.
  */
 final class WaitingWriteQueue<W extends WaitingWrite> {
 

@@ -32,9 +32,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP request or WebSocket subscription that works on a queue. Every step checks the caller's
- * current permissions. It holds memory only while it acquires and encodes records, and none while
- * it waits.
+ * One HTTP request or WebSocket subscription that works on a queue. Each receive and settlement
+ * checks the caller's current permissions. It holds memory only while it acquires and encodes
+ * records, and none while it waits.
  */
 public final class QueueWorker {
 
@@ -315,7 +315,7 @@ public final class QueueWorker {
             throws InterruptedException {
         // A watch would keep reporting a record on its last attempt, which this worker cannot
         // acquire.
-        if (session.holding().isPassedOver()
+        if (session.heldLocks().isPassedOver()
                 || !(result.flatMap(_ -> queue())
                         instanceof CallResult.Success<WorkQueue>(WorkQueue queue))) {
             pause(Math.min(waitMs, RETRY_MS));

@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The URLs and addresses that the operator allows as webhook targets. Pure. */
+/**
+ * The URLs and addresses that the operator allows as webhook targets. Deterministic, without I/O.
+ */
 public final class AllowList {
 
     public static final String SETTING = "taffrail.gateway.webhook-targets";

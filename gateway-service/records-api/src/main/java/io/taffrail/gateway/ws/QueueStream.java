@@ -86,9 +86,9 @@ final class QueueStream {
         if (!isWorthRepeating && result instanceof CallResult.Failure<?>(Rejection why)) {
             return why;
         }
-        HeldLocks holding = session.holding();
-        if (holding.room(command.options().limit()) == 0) {
-            boolean isHanging = holding.isSilent() && holding.records() == 0 && wanted() > 0;
+        HeldLocks heldLocks = session.heldLocks();
+        if (heldLocks.room(command.options().limit()) == 0) {
+            boolean isHanging = heldLocks.isSilent() && heldLocks.records() == 0 && wanted() > 0;
             // A command ends the wait, and shows that the client is active.
             return !worker.pause(CHECK_MS) && isHanging ? inactivityError() : null;
         }

@@ -105,8 +105,8 @@ final class ServerFrames {
         return begin(type, id).raw((byte) '}');
     }
 
-    static JsonBytes error(String id, Rejection rejected) {
-        return error(id, Problem.of(rejected));
+    static JsonBytes error(String id, Rejection rejection) {
+        return error(id, Problem.of(rejection));
     }
 
     static JsonBytes error(String id, Problem problem) {

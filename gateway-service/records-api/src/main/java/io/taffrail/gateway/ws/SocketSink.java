@@ -180,8 +180,8 @@ final class SocketSink implements RecordSink {
     }
 
     @Override
-    public void rejected(Rejection rejected) throws IOException {
-        var problem = Problem.of(rejected);
+    public void rejected(Rejection rejection) throws IOException {
+        var problem = Problem.of(rejection);
         send(ServerFrames.error(id, problem));
         if (isOnlyPurpose) {
             int code = CloseCode.ofStatus(problem.status());

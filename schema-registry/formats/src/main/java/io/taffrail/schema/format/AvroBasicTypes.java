@@ -19,7 +19,7 @@ final class AvroBasicTypes {
     static final class Null extends AvroType {
         @Override
         void write(JsonParser json, AvroOutput out) throws ValueMismatch {
-            if (fit(json) == NO_MATCH) {
+            if (matchScore(json) == NO_MATCH) {
                 throw ValueMismatch.at(json, expected());
             }
         }
@@ -30,7 +30,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             return json.currentToken() == JsonToken.VALUE_NULL ? EXACT_MATCH : NO_MATCH;
         }
 
@@ -43,7 +43,7 @@ final class AvroBasicTypes {
     static final class Bool extends AvroType {
         @Override
         void write(JsonParser json, AvroOutput out) throws ValueMismatch {
-            if (fit(json) == NO_MATCH) {
+            if (matchScore(json) == NO_MATCH) {
                 throw ValueMismatch.at(json, expected());
             }
             out.writeByte(json.currentToken() == JsonToken.VALUE_TRUE ? 1 : 0);
@@ -59,7 +59,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             JsonToken token = json.currentToken();
             return token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE
                     ? EXACT_MATCH
@@ -83,7 +83,7 @@ final class AvroBasicTypes {
 
         @Override
         void write(JsonParser json, AvroOutput out) throws ValueMismatch {
-            if (fit(json) == NO_MATCH) {
+            if (matchScore(json) == NO_MATCH) {
                 throw ValueMismatch.at(json, expected());
             }
             out.writeLong(json.getLongValue());
@@ -99,7 +99,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             if (json.currentToken() != JsonToken.VALUE_NUMBER_INT) {
                 return NO_MATCH;
             }
@@ -171,7 +171,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             int less = isFloat ? 1 : 0;
             return switch (json.currentToken()) {
                 case VALUE_NUMBER_FLOAT -> EXACT_MATCH - 1 - less;
@@ -202,7 +202,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             return json.currentToken() == JsonToken.VALUE_STRING ? EXACT_MATCH - 1 : NO_MATCH;
         }
 
@@ -228,7 +228,7 @@ final class AvroBasicTypes {
 
         @Override
         void write(JsonParser json, AvroOutput out) throws ValueMismatch {
-            if (fit(json) == NO_MATCH) {
+            if (matchScore(json) == NO_MATCH) {
                 throw ValueMismatch.at(json, expected());
             }
             byte[] value = json.getString().getBytes(StandardCharsets.ISO_8859_1);
@@ -246,7 +246,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             if (json.currentToken() != JsonToken.VALUE_STRING) {
                 return NO_MATCH;
             }
@@ -296,7 +296,7 @@ final class AvroBasicTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             return json.currentToken() == JsonToken.VALUE_STRING
                             && positions.containsKey(json.getString())
                     ? EXACT_MATCH

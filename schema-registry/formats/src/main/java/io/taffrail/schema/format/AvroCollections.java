@@ -59,7 +59,7 @@ final class AvroCollections {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             return json.currentToken() == JsonToken.START_ARRAY ? EXACT_MATCH : NO_MATCH;
         }
 
@@ -129,13 +129,13 @@ final class AvroCollections {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             return json.currentToken() == JsonToken.START_OBJECT ? EXACT_MATCH : NO_MATCH;
         }
 
         @Override
-        int fit(String name, JsonParser json) {
-            return type.fit(json);
+        int matchScore(String name, JsonParser json) {
+            return type.matchScore(json);
         }
 
         @Override

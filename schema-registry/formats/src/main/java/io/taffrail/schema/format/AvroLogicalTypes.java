@@ -132,7 +132,7 @@ final class AvroLogicalTypes {
             Long parsed = parse(json);
             if (parsed != null) {
                 out.writeLong(parsed);
-            } else if (number.fit(json) != NO_MATCH) {
+            } else if (number.matchScore(json) != NO_MATCH) {
                 number.write(json, out);
             } else {
                 throw ValueMismatch.at(json, expected());
@@ -169,8 +169,8 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
-            return parse(json) != null ? WEAK_MATCH + 4 : number.fit(json);
+        int matchScore(JsonParser json) {
+            return parse(json) != null ? WEAK_MATCH + 4 : number.matchScore(json);
         }
 
         @Override
@@ -300,7 +300,7 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             if (digits(json) == null) {
                 return NO_MATCH;
             }
@@ -391,12 +391,12 @@ final class AvroLogicalTypes {
         }
 
         @Override
-        int fit(JsonParser json) {
+        int matchScore(JsonParser json) {
             return isRaw(json) || parse(json) != null ? EXACT_MATCH : NO_MATCH;
         }
 
         private boolean isRaw(JsonParser json) {
-            return isTagged && !isText && RAW.fit(json) != NO_MATCH;
+            return isTagged && !isText && RAW.matchScore(json) != NO_MATCH;
         }
 
         @Override

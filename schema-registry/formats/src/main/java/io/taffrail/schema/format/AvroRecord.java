@@ -173,14 +173,14 @@ final class AvroRecord extends AvroType.ObjectType {
     }
 
     @Override
-    int fit(JsonParser json) {
+    int matchScore(JsonParser json) {
         return json.currentToken() == JsonToken.START_OBJECT ? EXACT_MATCH : NO_MATCH;
     }
 
     @Override
-    int fit(String field, JsonParser json) {
+    int matchScore(String field, JsonParser json) {
         int match = names.matchName(field);
-        return match < 0 ? NO_MATCH : fields[match].type.fit(json);
+        return match < 0 ? NO_MATCH : fields[match].type.matchScore(json);
     }
 
     int size() {

@@ -6,7 +6,7 @@ import tools.jackson.core.JsonParser;
 /** A compiled type of an Avro schema. Converts a JSON value to Avro's binary encoding, and back. */
 abstract class AvroType {
 
-    /** The result of {@link #fit} for a value that the type does not accept. */
+    /** The result of {@link #matchScore} for a value that the type does not accept. */
     static final int NO_MATCH = 0;
 
     /** The type accepts the value, but another type would be a better match. */
@@ -24,7 +24,7 @@ abstract class AvroType {
      * How well the parser's current value matches, from {@link #NO_MATCH} to {@link #EXACT_MATCH}.
      * An object or an array is scored only by its first token.
      */
-    abstract int fit(JsonParser json);
+    abstract int matchScore(JsonParser json);
 
     /** Describes the expected value, for error messages. */
     abstract String expected();
@@ -38,7 +38,7 @@ abstract class AvroType {
         abstract void writeFields(JsonParser json, AvroOutput out) throws ValueMismatch;
 
         /** How well a field matches, given its name and the parser's current value. */
-        abstract int fit(String name, JsonParser json);
+        abstract int matchScore(String name, JsonParser json);
 
         /** The number of required fields. */
         abstract int required();

@@ -65,12 +65,12 @@ final class AvroUnion extends AvroType {
 
     private int best(JsonParser json) throws ValueMismatch {
         int best = NONE;
-        int bestFit = NO_MATCH;
+        int bestScore = NO_MATCH;
         for (int i = 0; i < types.length; i++) {
-            int fit = types[i].fit(json);
-            if (fit > bestFit) {
+            int matchScore = types[i].matchScore(json);
+            if (matchScore > bestScore) {
                 best = i;
-                bestFit = fit;
+                bestScore = matchScore;
             }
         }
         if (best == NONE) {
@@ -107,14 +107,15 @@ final class AvroUnion extends AvroType {
             return true;
         }
         try (JsonParser ahead = lookAhead.at(start)) {
+            // Advance past the brace and the first name, to its value.
             ahead.nextToken();
             ahead.nextToken();
             ahead.nextToken();
-            boolean isFitting = types[tag].fit(ahead) > NO_MATCH;
+            boolean isMatch = types[tag].matchScore(ahead) > NO_MATCH;
             ahead.skipChildren();
             boolean isAlone = ahead.nextToken() == JsonToken.END_OBJECT;
             lookAhead.count(ahead);
-            return isFitting && isAlone;
+            return isMatch && isAlone;
         }
     }
 
@@ -128,7 +129,7 @@ final class AvroUnion extends AvroType {
      */
     private int bestObject(long start, AvroLookAhead lookAhead) throws ValueMismatch {
         boolean[] isExcluded = new boolean[objects.length];
-        int[] given = new int[objects.length];
+        int[] requiredPresent = new int[objects.length];
         int fields = 0;
         try (JsonParser ahead = lookAhead.at(start)) {
             ahead.nextToken();
@@ -137,26 +138,26 @@ final class AvroUnion extends AvroType {
                 fields++;
                 for (int i = 0; i < objects.length; i++) {
                     ObjectType type = (ObjectType) types[objects[i]];
-                    isExcluded[i] |= type.fit(name, ahead) == NO_MATCH;
-                    given[i] += type.isRequired(name) ? 1 : 0;
+                    isExcluded[i] |= type.matchScore(name, ahead) == NO_MATCH;
+                    requiredPresent[i] += type.isRequired(name) ? 1 : 0;
                 }
                 ahead.skipChildren();
             }
             lookAhead.count(ahead);
         }
         List<Integer> best = new ArrayList<>();
-        int bestFit = WEAK_MATCH;
+        int bestScore = WEAK_MATCH;
         for (int i = 0; i < objects.length; i++) {
             ObjectType type = (ObjectType) types[objects[i]];
-            int fit =
-                    isExcluded[i] || given[i] < type.required()
+            int matchScore =
+                    isExcluded[i] || requiredPresent[i] < type.required()
                             ? NO_MATCH
-                            : fitOfShape(type, fields);
-            if (fit > bestFit) {
+                            : shapeScore(type, fields);
+            if (matchScore > bestScore) {
                 best.clear();
-                bestFit = fit;
+                bestScore = matchScore;
             }
-            if (fit == bestFit) {
+            if (matchScore == bestScore) {
                 best.add(objects[i]);
             }
         }
@@ -178,7 +179,7 @@ final class AvroUnion extends AvroType {
     /**
      * Prefers a record with exactly those fields, then a record that needs defaults, then a map.
      */
-    private static int fitOfShape(ObjectType type, int fields) {
+    private static int shapeScore(ObjectType type, int fields) {
         if (type instanceof AvroRecord record) {
             return record.size() == fields ? EXACT_MATCH : EXACT_MATCH - 1;
         }
@@ -246,11 +247,11 @@ final class AvroUnion extends AvroType {
     }
 
     @Override
-    int fit(JsonParser json) {
+    int matchScore(JsonParser json) {
         if (json.currentToken() == JsonToken.START_OBJECT) {
             return EXACT_MATCH;
         }
-        return Arrays.stream(types).mapToInt(type -> type.fit(json)).max().orElse(NO_MATCH);
+        return Arrays.stream(types).mapToInt(type -> type.matchScore(json)).max().orElse(NO_MATCH);
     }
 
     @Override

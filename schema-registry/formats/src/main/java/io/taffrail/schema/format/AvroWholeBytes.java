@@ -34,8 +34,8 @@ final class AvroWholeBytes extends AvroType {
     }
 
     @Override
-    int fit(JsonParser json) {
-        return type.fit(json);
+    int matchScore(JsonParser json) {
+        return type.matchScore(json);
     }
 
     @Override

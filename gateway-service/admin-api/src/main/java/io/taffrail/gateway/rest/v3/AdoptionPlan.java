@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps stray logs to the partitions of a topic. Pure.
+ * Maps stray logs to the partitions of a topic. Deterministic, without I/O.
  *
  * @param logs by partition; never empty
  */

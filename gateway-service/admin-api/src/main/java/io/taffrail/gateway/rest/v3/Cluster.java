@@ -314,8 +314,8 @@ public final class Cluster {
     }
 
     /** The v3 API has a single error code for unknown topics and partitions. */
-    static Problem problem(Rejection rejected) {
-        Problem problem = Problem.of(rejected);
+    static Problem problem(Rejection rejection) {
+        Problem problem = Problem.of(rejection);
         return problem.errorCode() == Problem.UNKNOWN_TOPIC
                 ? new Problem(
                         problem.status(),

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the loss of any one node would break, and how to prevent it. Pure. */
+/** What the loss of any one node would break, and how to prevent it. Deterministic, without I/O. */
 final class NodeLossRisks {
 
     private static final int SAFE_COUNT = 3;

@@ -35,7 +35,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the metadata and the brokers' log sizes into a plan, and describes it. Pure. */
+/**
+ * Turns the metadata and the brokers' log sizes into a plan, and describes it. Deterministic,
+ * without I/O.
+ */
 final class RebalanceDraft {
 
     /** A plan leaves a tenth of each broker's disks free, or this much on larger ones. */

@@ -164,8 +164,8 @@ public final class RecordDeletionController {
         }
     }
 
-    private static void reject(Rejection rejected) {
-        throw new ProblemException(Cluster.problem(rejected));
+    private static void reject(Rejection rejection) {
+        throw new ProblemException(Cluster.problem(rejection));
     }
 
     private static DeletedRecords resource(PurgePlan.Range log) {

@@ -71,17 +71,17 @@ public final class TopicImports {
     }
 
     private static ProblemException rejection(
-            TopicDefinition topic, Rejection rejected, String remedy) {
+            TopicDefinition topic, Rejection rejection, String remedy) {
         int line = topic.lines().first();
         return new ProblemException(
                 Cluster.problem(
                         new Rejection(
-                                rejected.reason(),
+                                rejection.reason(),
                                 "%stopic %s: %s%s"
                                         .formatted(
                                                 line == 0 ? "" : "line " + line + ": ",
                                                 topic.name(),
-                                                rejected.message(),
+                                                rejection.message(),
                                                 remedy))));
     }
 

@@ -33,13 +33,13 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "dashboard")
 public final class SessionController {
 
-    private final HttpAuthentication signIn;
+    private final HttpAuthentication authentication;
     private final ClusterMetadata metadata;
     private final ConnectClusters connect;
 
     public SessionController(
-            HttpAuthentication signIn, ClusterMetadata metadata, ConnectClusters connect) {
-        this.signIn = signIn;
+            HttpAuthentication authentication, ClusterMetadata metadata, ConnectClusters connect) {
+        this.authentication = authentication;
         this.metadata = metadata;
         this.connect = connect;
     }
@@ -68,19 +68,19 @@ public final class SessionController {
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     Session session() {
         CallerAccess caller = HttpCall.callerOfThread();
-        Access now = caller.now();
-        boolean isRequested = signIn.isEnabled();
-        boolean isKnown = caller.authenticationError() == null;
+        Access access = caller.now();
+        boolean isRequired = authentication.isEnabled();
+        boolean isAuthenticated = caller.authenticationError() == null;
         return new Session(
-                isRequested,
-                signIn.hasOpenId(),
-                isRequested && isKnown ? name(caller.caller().principal()) : null,
-                Arrays.stream(Operation.values()).filter(now::allowsOnCluster).toList(),
-                now.allowsOnCluster(Operation.CREATE)
-                        || now.allowsAny(Operation.CREATE, ResourceKind.TOPIC),
-                isKnown ? metadata.image().clusterId() : null,
+                isRequired,
+                authentication.hasOpenId(),
+                isRequired && isAuthenticated ? name(caller.caller().principal()) : null,
+                Arrays.stream(Operation.values()).filter(access::allowsOnCluster).toList(),
+                access.allowsOnCluster(Operation.CREATE)
+                        || access.allowsAny(Operation.CREATE, ResourceKind.TOPIC),
+                isAuthenticated ? metadata.image().clusterId() : null,
                 !connect.isEmpty(),
-                !now.isUnlimited());
+                !access.isUnlimited());
     }
 
     /** A caller without credentials is reported as anonymous. */

@@ -34,11 +34,11 @@ public final class TokensController {
     private static final long SECONDS_MAX = Duration.ofDays(1).toSeconds();
     private static final Set<Operation> POSSIBLE = Set.of(Operation.READ, Operation.WRITE);
 
-    private final HttpAuthentication signIn;
+    private final HttpAuthentication authentication;
     private final Clock clock;
 
-    public TokensController(HttpAuthentication signIn, Clock clock) {
-        this.signIn = signIn;
+    public TokensController(HttpAuthentication authentication, Clock clock) {
+        this.authentication = authentication;
         this.clock = clock;
     }
 
@@ -67,7 +67,7 @@ public final class TokensController {
     @PostMapping(path = "/tokens", produces = "application/json")
     ResponseEntity<TokenResponse> make(@RequestBody TokenRequest request) {
         CallerAccess creator = HttpCall.callerOfThread();
-        if (!signIn.isEnabled()) {
+        if (!authentication.isEnabled()) {
             throw new ProblemException(
                     Problem.badRequest(
                             "authentication is not enabled on this gateway, so a token would protect nothing: set"
@@ -94,7 +94,8 @@ public final class TokensController {
                     Problem.unauthorized("the credential has expired: authenticate again"));
         }
         String token =
-                signIn.browserTokens()
+                authentication
+                        .browserTokens()
                         .create(
                                 creator.caller().principal().name(),
                                 parent.origin(),

@@ -63,7 +63,7 @@ final class EstimatedLocks {
         }
     }
 
-    synchronized HeldLocks holding(long commands, long nowMs) {
+    synchronized HeldLocks heldLocks(long commands, long nowMs) {
         boolean hasLastAttempt = false;
         for (var locks = byReceipt.values().iterator(); locks.hasNext(); ) {
             Lock lock = locks.next();

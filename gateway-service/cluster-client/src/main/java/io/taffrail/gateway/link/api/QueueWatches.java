@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.ShareFetchResponseData;
 
 /**
  * Wakes waiting workers in turn. One request for each queue and leader waits for records and locks
- * none, so nothing is locked for a worker that has gone. Thread-safe.
+ * none, so nothing is locked for a worker that has disconnected. Thread-safe.
  */
 final class QueueWatches {
 
@@ -30,7 +30,9 @@ final class QueueWatches {
     private final Map<QueueId, LinkedHashSet<CompletableFuture<Boolean>>> waiters = new HashMap<>();
     private final Set<QueueAddress> watched = new HashSet<>();
 
-    /** Each watch needs its own connection. */
+    /**
+     * The connections (lanes) in use, counted from {@link #FIRST_LANE}. Each watch needs its own.
+     */
     private final BitSet lanes = new BitSet();
 
     QueueWatches(NodeRequests requests) {

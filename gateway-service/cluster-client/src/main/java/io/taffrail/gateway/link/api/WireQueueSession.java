@@ -50,7 +50,7 @@ final class WireQueueSession implements QueueSession {
     private final WireWorkQueue queue;
     private final String group;
     private final int limit;
-    private final Supplier<CallResult<Done>> onMissing;
+    private final Supplier<CallResult<Done>> createQueue;
     private final long id = TOKENS.nextLong();
     private final AtomicLong commands = new AtomicLong();
     private final EstimatedLocks estimated = new EstimatedLocks();
@@ -63,12 +63,12 @@ final class WireQueueSession implements QueueSession {
             WireWorkQueue queue,
             String group,
             int limit,
-            Supplier<CallResult<Done>> onMissing) {
+            Supplier<CallResult<Done>> createQueue) {
         this.requests = requests;
         this.queue = queue;
         this.group = group;
         this.limit = limit;
-        this.onMissing = onMissing;
+        this.createQueue = createQueue;
     }
 
     @Override
@@ -82,7 +82,7 @@ final class WireQueueSession implements QueueSession {
         Received received = fetchFromAny(options, errors);
         if (errors.stream().anyMatch(each -> each.reason() == ErrorCode.GROUP_ID_NOT_FOUND)) {
             errors.clear();
-            onMissing.get().accept(_ -> {}, errors::add);
+            createQueue.get().accept(_ -> {}, errors::add);
             if (errors.isEmpty() && received.parts().isEmpty()) {
                 received = fetchFromAny(options, errors);
             }
@@ -155,7 +155,7 @@ final class WireQueueSession implements QueueSession {
     private CallResult<ShareFetchResponseData> exchange(
             QueueAddress address, ShareFetchRequestData request) {
         boolean isOpen = reported.remove(address) != null;
-        HeldLocks elsewhere = holding();
+        HeldLocks elsewhere = heldLocks();
         int room = isLimited() ? elsewhere.room(limit) : limit;
         request.setMaxRecords(Math.min(request.maxRecords(), room));
         if (isOpen || queue.hasWorkerSessions()) {
@@ -163,12 +163,12 @@ final class WireQueueSession implements QueueSession {
                     .addTo(request);
         }
         CallResult<ShareFetchResponseData> result = send(address, request).join();
-        HeldLocks holding =
+        HeldLocks heldLocks =
                 result instanceof CallResult.Success<ShareFetchResponseData>(var response)
                         ? HeldLocks.of(response)
                         : null;
-        if (holding != null && !holding.equals(HeldLocks.NOTHING)) {
-            reported.put(address, holding);
+        if (heldLocks != null && !heldLocks.equals(HeldLocks.NOTHING)) {
+            reported.put(address, heldLocks);
         }
         return result;
     }
@@ -205,9 +205,9 @@ final class WireQueueSession implements QueueSession {
     }
 
     @Override
-    public HeldLocks holding() {
+    public HeldLocks heldLocks() {
         return reported.values().stream()
-                .reduce(estimated.holding(commands.get(), stopwatchMs()), HeldLocks::plus);
+                .reduce(estimated.heldLocks(commands.get(), stopwatchMs()), HeldLocks::plus);
     }
 
     @Override

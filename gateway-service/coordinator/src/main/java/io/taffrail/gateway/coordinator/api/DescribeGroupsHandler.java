@@ -107,13 +107,13 @@ final class DescribeGroupsHandler implements ApiHandler {
                 .setMemberAssignment(member.assignment().bytes());
     }
 
-    private static DescribedGroup errorResult(Rejection rejected, short version) {
-        boolean isNone = rejected.reason() == ErrorCode.GROUP_ID_NOT_FOUND;
+    private static DescribedGroup errorResult(Rejection rejection, short version) {
+        boolean isNone = rejection.reason() == ErrorCode.GROUP_ID_NOT_FOUND;
         var group = new DescribedGroup().setGroupState(isNone ? DEAD : "");
         if (isNone && version < WITH_NOT_FOUND) {
             return group;
         }
-        group.setErrorCode(ErrorTable.code(rejected.reason()));
-        return version < WITH_NOT_FOUND ? group : group.setErrorMessage(rejected.message());
+        group.setErrorCode(ErrorTable.code(rejection.reason()));
+        return version < WITH_NOT_FOUND ? group : group.setErrorMessage(rejection.message());
     }
 }

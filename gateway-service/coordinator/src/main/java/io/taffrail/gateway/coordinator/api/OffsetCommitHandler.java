@@ -134,13 +134,13 @@ final class OffsetCommitHandler implements ApiHandler {
     private static void fill(
             List<OffsetCommitResponsePartition> results, CallResult<Results> response) {
         for (int i = 0; i < results.size(); i++) {
-            Rejection rejected =
+            Rejection rejection =
                     switch (response) {
                         case CallResult.Success<Results> given -> given.value().rejections().get(i);
                         case CallResult.Failure<Results> all -> all.rejected();
                     };
-            if (rejected != null) {
-                results.get(i).setErrorCode(ErrorTable.code(rejected.reason()));
+            if (rejection != null) {
+                results.get(i).setErrorCode(ErrorTable.code(rejection.reason()));
             }
         }
     }

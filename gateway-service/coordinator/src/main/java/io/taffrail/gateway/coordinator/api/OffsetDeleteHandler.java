@@ -81,9 +81,9 @@ final class OffsetDeleteHandler implements ApiHandler {
             }
             case CallResult.Success<Results> given -> {
                 for (int i = 0; i < results.size(); i++) {
-                    Rejection rejected = given.value().rejections().get(i);
-                    if (rejected != null) {
-                        results.get(i).setErrorCode(ErrorTable.code(rejected.reason()));
+                    Rejection rejection = given.value().rejections().get(i);
+                    if (rejection != null) {
+                        results.get(i).setErrorCode(ErrorTable.code(rejection.reason()));
                     }
                 }
                 return response;

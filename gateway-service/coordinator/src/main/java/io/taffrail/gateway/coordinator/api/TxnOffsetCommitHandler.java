@@ -132,14 +132,14 @@ final class TxnOffsetCommitHandler implements ApiHandler {
             CallResult<Results> response,
             short version) {
         for (int i = 0; i < results.size(); i++) {
-            Rejection rejected =
+            Rejection rejection =
                     switch (response) {
                         case CallResult.Success<Results> given -> given.value().rejections().get(i);
                         case CallResult.Failure<Results> all -> all.rejected();
                     };
-            if (rejected != null) {
+            if (rejection != null) {
                 results.get(i)
-                        .setErrorCode(ErrorTable.code(forVersion(rejected.reason(), version)));
+                        .setErrorCode(ErrorTable.code(forVersion(rejection.reason(), version)));
             }
         }
     }

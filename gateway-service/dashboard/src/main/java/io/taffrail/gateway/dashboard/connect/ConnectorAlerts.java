@@ -6,7 +6,7 @@ import io.taffrail.gateway.dashboard.connect.ConnectClusters.ConnectCluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Failed connectors and unreachable Connect clusters, as alerts. Pure. */
+/** Failed connectors and unreachable Connect clusters, as alerts. Deterministic, without I/O. */
 public final class ConnectorAlerts {
 
     private static final String FAILED = "FAILED";

@@ -159,8 +159,8 @@ final class RecordTrace {
         }
 
         @Override
-        public void rejected(int firstTag, int count, Rejection rejected) {
-            outcome.complete(new Outcome(-1, -1, rejected, clock.nanoTime()));
+        public void rejected(int firstTag, int count, Rejection rejection) {
+            outcome.complete(new Outcome(-1, -1, rejection, clock.nanoTime()));
         }
     }
 
@@ -214,7 +214,7 @@ final class RecordTrace {
     }
 
     private Trace trace(String state, @Nullable Outcome known) {
-        Rejection rejected = known == null ? null : known.rejected();
+        Rejection rejection = known == null ? null : known.rejected();
         Outcome written = known == null || !known.isWritten() ? null : known;
         return new Trace(
                 state,
@@ -232,9 +232,9 @@ final class RecordTrace {
                 stages(known),
                 status(responses.newest()),
                 responses.count(),
-                rejected == null
+                rejection == null
                         ? null
-                        : new Failure(rejected.reason().name(), rejected.message()));
+                        : new Failure(rejection.reason().name(), rejection.message()));
     }
 
     private long timestampMs(Outcome written) {

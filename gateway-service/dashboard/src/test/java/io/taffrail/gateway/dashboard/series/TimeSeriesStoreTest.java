@@ -11,14 +11,14 @@ class TimeSeriesStoreTest {
 
     private static final List<String> IN = List.of("in");
 
-    private final TimeSeriesStore book = new TimeSeriesStore();
+    private final TimeSeriesStore store = new TimeSeriesStore();
 
     @Test
     void aStepHasAPointWhenItIsOver() {
         second(100, 5);
         assertThat(points(Resolution.FINE)).containsExactly((Double) null);
         second(101, 7);
-        SeriesView view = book.whole(Resolution.FINE, IN);
+        SeriesView view = store.whole(Resolution.FINE, IN);
         assertThat(view.endMs()).isEqualTo(101_000);
         assertThat(view.stepMs()).isEqualTo(1_000);
         assertThat(view.series().get("in")).containsExactly(5.0);
@@ -27,22 +27,22 @@ class TimeSeriesStoreTest {
     @Test
     void aPointIsReadableWhenAllValuesOfItsTimeAreAdded() {
         second(100, 5);
-        book.begin(101_000);
-        book.putMean("in", 7);
-        assertThat(book.endMs(Resolution.FINE)).isEqualTo(100_000);
-        book.end();
-        assertThat(book.endMs(Resolution.FINE)).isEqualTo(101_000);
+        store.begin(101_000);
+        store.putMean("in", 7);
+        assertThat(store.endMs(Resolution.FINE)).isEqualTo(100_000);
+        store.end();
+        assertThat(store.endMs(Resolution.FINE)).isEqualTo(101_000);
     }
 
     @Test
     void aCoarserPointIsTheMeanOrTheMaximumOfItsStep() {
         for (int s = 100; s <= 110; s++) {
-            book.begin(s * 1_000L);
-            book.putMean("in", s - 100);
-            book.putPeak("lag", s == 104 ? 42 : 0);
-            book.end();
+            store.begin(s * 1_000L);
+            store.putMean("in", s - 100);
+            store.putPeak("lag", s == 104 ? 42 : 0);
+            store.end();
         }
-        SeriesView view = book.whole(Resolution.MIDDLE, List.of("in", "lag"));
+        SeriesView view = store.whole(Resolution.MIDDLE, List.of("in", "lag"));
         assertThat(view.endMs()).isEqualTo(110_000);
         assertThat(view.series().get("in")).containsExactly(4.5);
         assertThat(view.series().get("lag")).containsExactly(42.0);
@@ -73,12 +73,12 @@ class TimeSeriesStoreTest {
     @Test
     void allSeriesOfAResponseHaveTheSameLength() {
         second(100, 1);
-        book.begin(101_000);
-        book.putMean("in", 1);
-        book.putMean("young", 9);
-        book.end();
+        store.begin(101_000);
+        store.putMean("in", 1);
+        store.putMean("young", 9);
+        store.end();
         second(102, 1);
-        SeriesView view = book.whole(Resolution.FINE, List.of("in", "young", "unknown"));
+        SeriesView view = store.whole(Resolution.FINE, List.of("in", "young", "unknown"));
         assertThat(view.series().get("in")).containsExactly(1.0, 1.0);
         assertThat(view.series().get("young")).isEqualTo(Arrays.asList(null, 9.0));
         assertThat(view.series().get("unknown")).containsExactly(null, null);
@@ -88,42 +88,42 @@ class TimeSeriesStoreTest {
     void aSubscriberGetsTheNewPoints() {
         second(100, 1);
         second(101, 2);
-        long seen = book.endMs(Resolution.FINE);
+        long seen = store.endMs(Resolution.FINE);
         second(102, 3);
         second(103, 4);
-        SeriesView more = book.since(Resolution.FINE, IN, seen);
+        SeriesView more = store.since(Resolution.FINE, IN, seen);
         assertThat(more.series().get("in")).containsExactly(2.0, 3.0);
         assertThat(more.endMs()).isEqualTo(103_000);
     }
 
     @Test
     void idleSeriesAreReplacedAtTheLimit() {
-        book.begin(1_000);
-        book.offer("topic/idle", 0, false, false);
+        store.begin(1_000);
+        store.offer("topic/idle", 0, false, false);
         for (int i = 0; i < TimeSeriesStore.SERIES_MAX; i++) {
-            book.offer("topic/" + i, 1, true, false);
+            store.offer("topic/" + i, 1, true, false);
         }
-        book.end();
-        book.begin(30_000);
-        book.offer("topic/refused", 1, true, false);
+        store.end();
+        store.begin(30_000);
+        store.offer("topic/refused", 1, true, false);
         for (int i = 1; i < TimeSeriesStore.SERIES_MAX; i++) {
-            book.offer("topic/" + i, 1, true, false);
+            store.offer("topic/" + i, 1, true, false);
         }
-        book.begin(80_000);
-        book.offer("topic/late", 1, true, false);
-        assertThat(book.names())
+        store.begin(80_000);
+        store.offer("topic/late", 1, true, false);
+        assertThat(store.names())
                 .hasSize(TimeSeriesStore.SERIES_MAX)
                 .contains("topic/late", "topic/1")
                 .doesNotContain("topic/idle", "topic/refused", "topic/0");
     }
 
     private void second(long second, double value) {
-        book.begin(second * 1_000);
-        book.putMean("in", value);
-        book.end();
+        store.begin(second * 1_000);
+        store.putMean("in", value);
+        store.end();
     }
 
     private List<Double> points(Resolution resolution) {
-        return book.whole(resolution, IN).series().get("in");
+        return store.whole(resolution, IN).series().get("in");
     }
 }

@@ -26,13 +26,13 @@ final class FoundRecords implements MatchSink {
 
     private static final int HELD_BYTES_MAX = 1024 * 1024;
     private static final int PART_BYTES = 32 * 1024;
-    private static final int PART_BYTES_AT_REST = 4 * 1024;
+    private static final int IDLE_PART_BYTES = 4 * 1024;
 
     private final Encoding encoding;
     private final KnownSchemas schemas;
     private final HeldBytes held;
     private final ResumeToken from;
-    private JsonBytes part = new JsonBytes(PART_BYTES_AT_REST);
+    private JsonBytes part = new JsonBytes(IDLE_PART_BYTES);
     private @Nullable RecordEncoder encoder;
     private @Nullable EventIds ids;
     private boolean isReserved;
@@ -74,7 +74,7 @@ final class FoundRecords implements MatchSink {
             if (part.size() > HELD_BYTES_MAX) {
                 // Move a large record off the heap before the next search runs.
                 hold();
-                part = new JsonBytes(PART_BYTES_AT_REST);
+                part = new JsonBytes(IDLE_PART_BYTES);
                 encoder = null;
                 isReserved = true;
             } else if (isReserved) {
@@ -104,24 +104,27 @@ final class FoundRecords implements MatchSink {
         return part;
     }
 
-    /** Writes everything but the last {@code withoutLast} bytes, and clears the buffer. */
-    void writeTo(OutputStream out, int withoutLast) throws IOException {
+    /** Writes everything but the last {@code omittedTailBytes} bytes, and clears the buffer. */
+    void writeTo(OutputStream out, int omittedTailBytes) throws IOException {
         if (isReserved || part.size() > 2 * PART_BYTES) {
             hold();
             // The client may be slow, and a record may have been large.
-            part = new JsonBytes(PART_BYTES_AT_REST);
+            part = new JsonBytes(IDLE_PART_BYTES);
             encoder = null;
-            held.truncate(Math.max(0, held.size() - withoutLast));
+            held.truncate(Math.max(0, held.size() - omittedTailBytes));
             writeHeld(out);
             held.close();
             isReserved = false;
         } else {
-            out.write(part.array(), 0, Math.max(0, part.size() - withoutLast));
+            out.write(part.array(), 0, Math.max(0, part.size() - omittedTailBytes));
             part.clear();
         }
     }
 
-    /** Frees the request memory. Called from within a blocked write of {@link #writeTo}. */
+    /**
+     * Moves the unsent bytes to the spool, to free their memory. Called while {@link #writeTo} is
+     * blocked on the client.
+     */
     void moveTo(Spool spool) throws IOException {
         if (held.size() > 0) {
             Spool.Queue rest = spool.newQueue();
@@ -141,7 +144,7 @@ final class FoundRecords implements MatchSink {
                             out.write(bytes, from, length);
                             return length;
                         },
-                        PART_BYTES_AT_REST);
+                        IDLE_PART_BYTES);
             }
         } finally {
             if (spooled != null) {

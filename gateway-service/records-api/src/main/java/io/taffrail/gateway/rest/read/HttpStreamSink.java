@@ -26,7 +26,7 @@ final class HttpStreamSink implements RecordSink {
     private static final byte[] EVENT_HEARTBEAT = ":hb\n\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final int WAITING_BYTES_MAX = 64 * 1024;
-    private static final int WAITING_BYTES_AT_REST = 1024;
+    private static final int IDLE_WAITING_BYTES = 1024;
 
     /** Output beyond this size goes to the spool, so that a stalled client uses little heap. */
     private static final int UNSPOOLED_BYTES_MAX = 4 * 1024;
@@ -34,7 +34,7 @@ final class HttpStreamSink implements RecordSink {
     private final OutputStream out;
     private final Spool.Queue spooled;
     private final boolean isEvents;
-    private JsonBytes waiting = new JsonBytes(WAITING_BYTES_AT_REST);
+    private JsonBytes waiting = new JsonBytes(IDLE_WAITING_BYTES);
     private int idleSeconds;
 
     HttpStreamSink(OutputStream out, boolean isEvents, Spool spool) {
@@ -171,9 +171,9 @@ final class HttpStreamSink implements RecordSink {
     }
 
     @Override
-    public void rejected(Rejection rejected) throws IOException {
+    public void rejected(Rejection rejection) throws IOException {
         var fields = new JsonBytes(128).ascii(",\"error\":");
-        Problem.of(rejected).appendError(fields);
+        Problem.of(rejection).appendError(fields);
         notice("error", fields);
     }
 
@@ -191,8 +191,8 @@ final class HttpStreamSink implements RecordSink {
     public void flush() throws IOException {
         var _ = hasRoom();
         out.flush();
-        if (waiting.array().length > WAITING_BYTES_AT_REST) {
-            waiting = new JsonBytes(WAITING_BYTES_AT_REST);
+        if (waiting.array().length > IDLE_WAITING_BYTES) {
+            waiting = new JsonBytes(IDLE_WAITING_BYTES);
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Merges the records of several partitions by timestamp, breaking ties by partition and offset. The
  * records of one partition keep their order. Uses only each record's position, timestamp and size.
- * Pure.
+ * Deterministic, without I/O.
  */
 final class TimeMerge {
 

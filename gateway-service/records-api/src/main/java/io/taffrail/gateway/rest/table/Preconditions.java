@@ -132,10 +132,10 @@ record Preconditions(List<String> match, List<String> noneMatch) {
                 true);
     }
 
-    static Problem problem(Rejection rejected) {
-        return rejected.reason() == ErrorCode.UNSUPPORTED_VERSION
+    static Problem problem(Rejection rejection) {
+        return rejection.reason() == ErrorCode.UNSUPPORTED_VERSION
                 ? new Problem(
-                        501, 501, "not-implemented", "Not implemented", rejected.message(), false)
-                : Problem.of(rejected);
+                        501, 501, "not-implemented", "Not implemented", rejection.message(), false)
+                : Problem.of(rejection);
     }
 }

@@ -24,8 +24,8 @@ final class PullProblems {
                             429, 42901, "too-many-consumers", "Too many consumers", detail, true);
             case BUSY -> Problem.overloaded(detail);
             case CLUSTER -> {
-                Rejection rejected = error.rejected();
-                yield rejected == null ? Problem.overloaded(detail) : of(rejected);
+                Rejection rejection = error.rejected();
+                yield rejection == null ? Problem.overloaded(detail) : of(rejection);
             }
         };
     }
@@ -34,10 +34,10 @@ final class PullProblems {
         return new Problem(409, 40903, "illegal-state", "Illegal state", detail, false);
     }
 
-    static Problem of(Rejection rejected) {
-        return switch (rejected.reason()) {
+    static Problem of(Rejection rejection) {
+        return switch (rejection.reason()) {
             case LEADER_NOT_AVAILABLE ->
-                    new Problem(404, 40404, "no-leader", "No leader", rejected.message(), true);
+                    new Problem(404, 40404, "no-leader", "No leader", rejection.message(), true);
             case ILLEGAL_GENERATION,
                     UNKNOWN_MEMBER_ID,
                     FENCED_MEMBER_EPOCH,
@@ -45,8 +45,8 @@ final class PullProblems {
                     INCONSISTENT_GROUP_PROTOCOL,
                     GROUP_MAX_SIZE_REACHED,
                     REBALANCE_IN_PROGRESS ->
-                    state(rejected.message());
-            default -> Problem.of(rejected);
+                    state(rejection.message());
+            default -> Problem.of(rejection);
         };
     }
 }

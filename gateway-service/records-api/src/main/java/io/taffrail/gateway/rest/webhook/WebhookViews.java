@@ -107,7 +107,10 @@ final class WebhookViews {
         return json;
     }
 
-    /** Only the partition leaders know that dead letters cannot be written. */
+    /**
+     * Adds the queue and, for an active webhook, any problem that a partition leader reports, such
+     * as a failed dead-letter write.
+     */
     private static void addQueue(
             Map<String, @Nullable Object> json, Object queue, List<QueueResult> partitions) {
         json.put("queue", queue);

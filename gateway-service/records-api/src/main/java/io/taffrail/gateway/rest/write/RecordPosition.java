@@ -29,9 +29,9 @@ public record RecordPosition(int partition, long offset, long timestampMs) {
     public static RecordPosition await(AwaitedDeliveries delivery, NewRecord record)
             throws InterruptedException {
         delivery.await();
-        Rejection rejected = delivery.rejection(0);
-        if (rejected != null) {
-            throw new ProblemException(Problem.of(rejected));
+        Rejection rejection = delivery.rejection(0);
+        if (rejection != null) {
+            throw new ProblemException(Problem.of(rejection));
         }
         return new RecordPosition(
                 delivery.partition(0), delivery.offset(0), delivery.timestampMs(0, record));

@@ -132,8 +132,8 @@ public final class ReportWindow implements Deliveries {
     }
 
     @Override
-    public void rejected(int firstTag, int count, Rejection rejected) {
-        rejected(firstTag, count, Problem.of(rejected));
+    public void rejected(int firstTag, int count, Rejection rejection) {
+        rejected(firstTag, count, Problem.of(rejection));
     }
 
     /** Rejects a record that was never passed to the producer. */

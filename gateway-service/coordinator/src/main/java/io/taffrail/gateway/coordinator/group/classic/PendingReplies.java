@@ -36,24 +36,24 @@ final class PendingReplies {
         }
     }
 
-    static void rejectJoin(ClassicMember member, Rejection rejected, Turn<GroupEntry> turn) {
+    static void rejectJoin(ClassicMember member, Rejection rejection, Turn<GroupEntry> turn) {
         Reply<JoinResult> waiting = member.takeAwaitedJoin();
         if (waiting != null) {
-            turn.reject(waiting, rejected);
+            turn.reject(waiting, rejection);
         }
     }
 
-    static void rejectSync(ClassicMember member, Rejection rejected, Turn<GroupEntry> turn) {
+    static void rejectSync(ClassicMember member, Rejection rejection, Turn<GroupEntry> turn) {
         Reply<SyncResult> waiting = member.takeAwaitedSync();
         if (waiting != null) {
-            turn.reject(waiting, rejected);
+            turn.reject(waiting, rejection);
         }
     }
 
     /** Rejects the member's pending requests, which would otherwise get no response. */
-    static void rejectAll(ClassicMember member, Rejection rejected, Turn<GroupEntry> turn) {
-        rejectJoin(member, rejected, turn);
-        rejectSync(member, rejected, turn);
+    static void rejectAll(ClassicMember member, Rejection rejection, Turn<GroupEntry> turn) {
+        rejectJoin(member, rejection, turn);
+        rejectSync(member, rejection, turn);
     }
 
     /**

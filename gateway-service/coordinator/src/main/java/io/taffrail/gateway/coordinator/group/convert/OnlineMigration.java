@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the groups of a coordinator partition between the two protocols. */
+/** Converts the groups of a coordinator partition between the classic and consumer protocols. */
 public final class OnlineMigration implements Conversions {
 
     private final ClassicProtocol classic;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The replica offsets that a leader reports for one partition, over a connection. */
-class PartitionStandingTest {
+class PartitionStatusTest {
 
     @TempDir Path root;
 
