@@ -122,9 +122,13 @@ public final class Backup {
         try {
             attempt.run();
         } catch (RuntimeException e) {
-            if (BackupConfigs.lastMs(before) < 0
-                    && BackupConfigs.lastMs(router.metadata().image()) < 0) {
-                record(router, before, 0);
+            try {
+                if (BackupConfigs.lastMs(before) < 0
+                        && BackupConfigs.lastMs(router.metadata().image()) < 0) {
+                    record(router, before, 0);
+                }
+            } catch (BackupException unavailable) {
+                e.addSuppressed(unavailable);
             }
             throw e;
         }
@@ -422,11 +426,8 @@ public final class Backup {
                         id,
                         partition,
                         run.limits().objectBytes(),
-                        earlier.ranges(),
-                        ranges ->
-                                onCopied(
-                                        partition,
-                                        Partition.endingWith(earlier.startOffset(), ranges)));
+                        earlier,
+                        copy -> onCopied(partition, copy));
         LogScan.Result scanned;
         try {
             scanned = new LogScan(logs, run, partition, earlier, writer).readTo(endOffset);

@@ -61,7 +61,7 @@ final class LatestValues<K, V> implements LogScan.Sink {
     }
 
     @Override
-    public void clear() {
+    public void clear(long startOffset) {
         latest.clear();
     }
 }

@@ -28,6 +28,9 @@ final class LogScan {
     private final Sink sink;
     private final BatchHeader header = new BatchHeader();
 
+    /** The sink lacks the records before this offset. */
+    private long startOffset;
+
     private long position;
     private long endOffset;
     private int lastEpoch;
@@ -45,7 +48,7 @@ final class LogScan {
         void add(ByteBuffer buffer, BatchHeader header);
 
         /** Discards all batches, including those of an earlier backup. */
-        void clear();
+        void clear(long startOffset);
     }
 
     /**
@@ -62,6 +65,7 @@ final class LogScan {
         this.run = run;
         this.partition = partition;
         this.sink = sink;
+        this.startOffset = earlier.startOffset();
         this.position = earlier.endOffset();
         this.lastEpoch = earlier.lastEpoch();
         this.lastCrc = earlier.lastCrc();
@@ -74,7 +78,7 @@ final class LogScan {
         beganMs = run.stopwatchMs();
         long advancedMs = beganMs;
         if (position > 0) {
-            restartUnlessLastBatchMatches();
+            restartIfRewritten();
         }
         int restarts = 0;
         while (true) {
@@ -88,7 +92,7 @@ final class LogScan {
                 restart(fetched.startOffset(), ++restarts);
             } else if (position >= endOffset) {
                 return new Result(
-                        fetched.startOffset(),
+                        Math.max(startOffset, fetched.startOffset()),
                         position,
                         lastEpoch,
                         lastCrc,
@@ -102,11 +106,15 @@ final class LogScan {
         }
     }
 
-    /** A cluster that returned to a copy of its data reuses leader epochs for other records. */
-    private void restartUnlessLastBatchMatches() {
+    /**
+     * A cluster that returned to a copy of its data reuses leader epochs for other records, and has
+     * deleted records again.
+     */
+    private void restartIfRewritten() {
         Logs.Fetched fetched = logs.fetch(partition, position - 1, -1, 1);
         ByteBuffer last = CommittedBatches.of(fetched.batches(), fetched.aborted());
-        if (!header.wrapIfComplete(last, last.position())
+        if (fetched.startOffset() < startOffset
+                || !header.wrapIfComplete(last, last.position())
                 || header.nextOffset() != position
                 || header.crc() != lastCrc) {
             restart(fetched.startOffset(), 0);
@@ -165,14 +173,15 @@ final class LogScan {
         return isFound;
     }
 
-    private void restart(long startOffset, int restarts) {
+    private void restart(long fromOffset, int restarts) {
         if (restarts > RESTARTS_MAX) {
             throw new BackupException(
                     "The copy of %s was restarted %d times, because its leader kept changing or retention overtook it. Retry when it is stable.",
                     partition, RESTARTS_MAX);
         }
-        sink.clear();
-        position = startOffset;
+        sink.clear(fromOffset);
+        startOffset = fromOffset;
+        position = fromOffset;
         lastEpoch = -1;
         sourceEpoch = NOTHING_COPIED;
         beganMs = run.stopwatchMs();

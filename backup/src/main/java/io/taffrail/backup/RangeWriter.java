@@ -1,5 +1,6 @@
 package io.taffrail.backup;
 
+import io.taffrail.backup.Manifest.Partition;
 import io.taffrail.backup.Manifest.Range;
 import io.taffrail.backup.api.PartitionRef;
 import io.taffrail.protocol.records.BatchHeader;
@@ -16,8 +17,9 @@ final class RangeWriter implements LogScan.Sink {
     private final String prefix;
     private final int objectBytes;
     private final List<Range> ranges;
-    private final Consumer<List<Range>> onChange;
+    private final Consumer<Partition> onChange;
 
+    private long startOffset;
     private byte[] buffer = new byte[0];
     private int size;
     private long baseOffset;
@@ -27,21 +29,22 @@ final class RangeWriter implements LogScan.Sink {
     private long oldestMs;
 
     /**
-     * @param earlier the ranges that the new ones continue
-     * @param onChange receives all ranges after each upload
+     * @param earlier the copy that the new ranges continue
+     * @param onChange receives the whole copy after each upload
      */
     RangeWriter(
             Repository repository,
             String backupId,
             PartitionRef partition,
             int objectBytes,
-            List<Range> earlier,
-            Consumer<List<Range>> onChange) {
+            Partition earlier,
+            Consumer<Partition> onChange) {
         this.repository = repository;
         this.prefix =
                 Repository.prefixOf(backupId) + partition.topicId() + "-" + partition.number();
         this.objectBytes = objectBytes;
-        this.ranges = new ArrayList<>(earlier);
+        this.ranges = new ArrayList<>(earlier.ranges());
+        this.startOffset = earlier.startOffset();
         this.onChange = onChange;
     }
 
@@ -70,16 +73,17 @@ final class RangeWriter implements LogScan.Sink {
     }
 
     @Override
-    public void clear() {
+    public void clear(long newStartOffset) {
+        startOffset = newStartOffset;
         size = 0;
         ranges.clear();
-        onChange.accept(ranges);
+        onChange.accept(Partition.endingWith(startOffset, ranges));
     }
 
     /** Uploads the rest, and returns the ranges that have records from that offset on. */
-    List<Range> finish(long startOffset) {
+    List<Range> finish(long fromOffset) {
         upload();
-        return ranges.stream().filter(range -> range.endOffset() > startOffset).toList();
+        return ranges.stream().filter(range -> range.endOffset() > fromOffset).toList();
     }
 
     private void upload() {
@@ -92,6 +96,6 @@ final class RangeWriter implements LogScan.Sink {
         repository.put(key, buffer, size);
         ranges.add(new Range(key, endOffset, lastEpoch, lastCrc, oldestMs, size, checksum));
         size = 0;
-        onChange.accept(ranges);
+        onChange.accept(Partition.endingWith(startOffset, ranges));
     }
 }

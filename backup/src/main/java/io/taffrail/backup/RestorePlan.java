@@ -121,6 +121,12 @@ public final class RestorePlan {
                             nowMs));
         }
         requireRoom();
+        if (options.isWholeCluster()
+                && !unfinished().isEmpty()
+                && unfinished().size() < topics.size()) {
+            notes.add(
+                    "An earlier command finished some topics, so they, access control and the cluster settings are not restored again.");
+        }
         noteAccess();
     }
 

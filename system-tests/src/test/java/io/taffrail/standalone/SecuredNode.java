@@ -65,10 +65,15 @@ public final class SecuredNode {
             assertThat(made.statusCode()).as(made.body()).isEqualTo(204);
             preparation.accept(node);
         }
+        return restart(data, moreSettings);
+    }
+
+    /** Starts a node that already has its administrator. */
+    public static Standalone restart(Path data, Map<String, String> moreSettings) throws Exception {
         var settings = new HashMap<>(moreSettings);
         settings.put(
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:" + ADMIN);
-        return Standalone.start(new UpOptions(data, 0, 0, open.host(), settings));
+        return Standalone.start(new UpOptions(data, 0, 0, Node.options(data).host(), settings));
     }
 }

@@ -79,7 +79,7 @@ public final class BackupCommand {
     static final class ListBackups implements Callable<Integer> {
 
         @Mixin private TargetOptions options = new TargetOptions();
-        @Mixin private Output as = new Output();
+        @Mixin private Output output = new Output();
 
         @Parameters(paramLabel = "TARGET", description = CopyOptions.TARGET)
         private String target = "";
@@ -87,7 +87,7 @@ public final class BackupCommand {
         @Override
         public Integer call() {
             try (ObjectStore store = options.open(target)) {
-                as.list(
+                output.list(
                         new Repository(store, newRun()).list().map(ListBackups::row).toList(),
                         row -> row,
                         List.of(
@@ -133,7 +133,7 @@ public final class BackupCommand {
 
         @Mixin private TargetOptions options = new TargetOptions();
         @Mixin private CopyOptions limits = new CopyOptions();
-        @Mixin private Output as = new Output();
+        @Mixin private Output output = new Output();
 
         @Parameters(index = "0", paramLabel = "TARGET", description = CopyOptions.TARGET)
         private String target = "";
@@ -158,7 +158,7 @@ public final class BackupCommand {
                     TextFile.warn(
                             "No key was given, so it is not known whether yours decrypts this backup.");
                 }
-                as.print(
+                output.print(
                         Plan.target(
                                 "id",
                                 backup.id(),
@@ -183,7 +183,7 @@ public final class BackupCommand {
 
         @Mixin private TargetOptions options = new TargetOptions();
         @Mixin private DeletionOptions planned = new DeletionOptions();
-        @Mixin private Output as = new Output();
+        @Mixin private Output output = new Output();
 
         @Parameters(index = "0", paramLabel = "TARGET", description = CopyOptions.TARGET)
         private String target = "";
@@ -217,7 +217,7 @@ public final class BackupCommand {
                         isApplied
                                 ? ProgressLine.during(run, () -> deletion.delete(ids, false))
                                 : expected;
-                as.print(
+                output.print(
                         planned.json(
                                 Plan.target(
                                         "backups",

@@ -34,10 +34,10 @@ final class BackupCreateCommand implements Callable<Integer> {
 
     private static final long RETRY_MS = 60_000;
 
-    @Mixin private TargetCluster on = new TargetCluster();
+    @Mixin private TargetCluster cluster = new TargetCluster();
     @Mixin private TargetOptions options = new TargetOptions();
     @Mixin private CopyOptions limits = new CopyOptions();
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Parameters(paramLabel = "TARGET", description = CopyOptions.TARGET)
     private String target = "";
@@ -75,7 +75,7 @@ final class BackupCreateCommand implements Callable<Integer> {
         while (true) {
             Run run = limits.newRun();
             long nextMs = run.stopwatchMs() + everyMs;
-            try (Connections connections = new SocketConnections(on.properties())) {
+            try (Connections connections = new SocketConnections(cluster.properties())) {
                 if (isDryRun) {
                     runOnce(connections, run, keepMs);
                     return 0;
@@ -108,7 +108,7 @@ final class BackupCreateCommand implements Callable<Integer> {
             }
             Manifest created = ProgressLine.during(run, () -> backup.create(isFull));
             created.warnings().forEach(TextFile::warn);
-            as.print(
+            output.print(
                     BackupCommand.json(created),
                     "created backup %s: %s, %s, of which %s were uploaded"
                             .formatted(
@@ -128,7 +128,7 @@ final class BackupCreateCommand implements Callable<Integer> {
     }
 
     private void show(Backup.Plan plan) {
-        as.print(
+        output.print(
                 Plan.target(
                         "topics",
                         plan.topics(),

@@ -38,10 +38,10 @@ import picocli.CommandLine.Parameters;
                 "Restore a backup into an empty cluster, or one of its topics into any cluster. Run it again after an interruption.")
 public final class RestoreCommand implements Callable<Integer> {
 
-    @Mixin private TargetCluster on = new TargetCluster();
+    @Mixin private TargetCluster cluster = new TargetCluster();
     @Mixin private TargetOptions options = new TargetOptions();
     @Mixin private CopyOptions limits = new CopyOptions();
-    @Mixin private Output as = new Output();
+    @Mixin private Output output = new Output();
 
     @Parameters(index = "0", paramLabel = "TARGET", description = CopyOptions.TARGET)
     private String target = "";
@@ -96,7 +96,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Secrets secrets = options.secrets();
         Run run = limits.newRun();
         try (ObjectStore store = options.open(target);
-                Connections connections = new SocketConnections(on.properties())) {
+                Connections connections = new SocketConnections(cluster.properties())) {
             var repository = new Repository(store, run);
             var restore = new Restore(connections, repository, run);
             RestorePlan plan =
@@ -142,7 +142,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         each.isExpiring() && !each.isFinished()
                                 ? retentionResumes.toString()
                                 : null;
-        as.list(
+        output.list(
                 plan.topics(),
                 each ->
                         Plan.target(
@@ -171,7 +171,7 @@ public final class RestoreCommand implements Callable<Integer> {
         boolean wasFinished =
                 !plan.topics().isEmpty()
                         && plan.topics().stream().allMatch(RestoredTopic::isFinished);
-        if (!as.isJson()) {
+        if (!output.isJson()) {
             System.out.printf(
                     "%s %s from backup %s%n",
                     wasFinished

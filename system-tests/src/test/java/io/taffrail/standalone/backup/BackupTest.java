@@ -333,6 +333,9 @@ class BackupTest {
                 directory.resolve("original"), directory.resolve("snapshot"));
         site = new SecuredSite(directory.resolve("original"), Map.of());
         site.call("POST", "/topics/old/records", "'lost'");
+        try (Admin admin = Admin.create(site.kafka(ADMIN))) {
+            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(-1))).all().get();
+        }
         site.run(command("backup create", "--key-file", key));
         site.close();
         site = new SecuredSite(directory.resolve("snapshot"), Map.of());
@@ -340,7 +343,9 @@ class BackupTest {
 
         site.run(command("backup create", "--key-file", key));
         site.run(command("restore", "--topic", "old", "--as", "again"));
+        site.run(command("restore", "--topic", "orders", "--as", "unpurged"));
 
         assertThat(site.read(ADMIN, "again")).last().asString().contains("kept");
+        assertThat(site.read(ADMIN, "unpurged")).isEqualTo(orders);
     }
 }

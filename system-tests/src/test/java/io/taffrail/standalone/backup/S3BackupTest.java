@@ -2,11 +2,13 @@ package io.taffrail.standalone.backup;
 
 import io.taffrail.standalone.cluster.FaultRunTest;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The same backups in a real S3 server, and backups during the fault run. */
 @Tag("swarm")
@@ -38,6 +40,7 @@ class S3BackupTest extends BackupTest {
 
     @Test
     @Order(7)
+    @Timeout(value = 14, unit = TimeUnit.MINUTES)
     void aBackupDuringFaultsHasEveryAcknowledgedRecord() {
         FaultRunTest.run(
                 directory.resolve("faults"),

@@ -47,7 +47,11 @@ final class SecuredSite implements AutoCloseable {
         settings.put("share.coordinator.state.topic.num.partitions", "2");
         settings.put("log.retention.check.interval.ms", "100");
         this.directory = Files.createDirectories(directory);
-        this.node = SecuredNode.start(directory.resolve("data"), settings, _ -> {});
+        Path data = directory.resolve("data");
+        this.node =
+                Files.exists(data)
+                        ? SecuredNode.restart(data, settings)
+                        : SecuredNode.start(data, settings, _ -> {});
     }
 
     Properties kafka(String user) {
