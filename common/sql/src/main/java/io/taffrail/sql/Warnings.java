@@ -64,7 +64,7 @@ final class Warnings {
     }
 
     static String numbersAsText(String path) {
-        return "%s has numbers that are stored as text, so '9' sorts after '10'. To compare them as numbers, use try_cast(%<s AS DOUBLE)."
+        return "%s has numbers that are stored as text, so '9' sorts after '10'. To compare them as numbers, use cast(%<s AS DOUBLE)."
                 .formatted(path);
     }
 
