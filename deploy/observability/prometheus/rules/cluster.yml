@@ -115,7 +115,7 @@ groups:
           description: "It is using stale metadata, because it cannot reach a controller or is too slow."
 
       - alert: TaffrailBackupOverdue
-        expr: time() - max by (cluster, namespace, release) (taffrail_backup_last_success_timestamp_seconds) > max by (cluster, namespace, release) (taffrail_backup_max_age_seconds)
+        expr: time() - max by (cluster, namespace, release) (taffrail_backup_last_success_timestamp_seconds) - max by (cluster, namespace, release) (taffrail_backup_max_age_seconds) > 0
         for: 5m
         labels: {severity: warning}
         annotations:

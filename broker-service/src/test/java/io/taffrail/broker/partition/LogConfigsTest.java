@@ -24,6 +24,8 @@ class LogConfigsTest {
                     "confluent.value.schema.validation",
                     "errors.deadletterqueue.group.enable",
                     "min.insync.replicas",
+                    "restore.backup",
+                    "restore.topic.id",
                     "unclean.leader.election.enable",
                     "leader.replication.throttled.replicas",
                     "follower.replication.throttled.replicas");

@@ -20,6 +20,7 @@ import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
+import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.IsrMember;
 import io.taffrail.controller.command.ControllerCommand.IsrProposal;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
@@ -53,6 +54,7 @@ import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.nio.ByteBuffer;
@@ -179,6 +181,10 @@ class CommandCodecTest {
                                             "ci",
                                             Origin.external(3, Set.of("a", "b")).withSession("s"),
                                             7))),
+                    new ImportMetadata(
+                            List.of(
+                                    new ConfigChanged(
+                                            ConfigResource.group("g"), "share.paused", "true"))),
                     new ChangeAccess(new KeyUsed("k2")),
                     new ChangeAccess(new DeleteUser("alice", true)),
                     new ChangeAccess(new SetMembership("payments", "alice", true)),

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Program;
+import io.taffrail.standalone.TaffrailCommand;
 import io.taffrail.standalone.clients.ServicesInProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +78,14 @@ class ScrapesTest {
         services.admin().close();
         use(services.bootstrapServers(), 2);
         useQueue(services.bootstrapServers());
+        Program backup =
+                TaffrailCommand.run(
+                        "-b",
+                        services.bootstrapServers(),
+                        "backup",
+                        "create",
+                        "file://" + directory.resolve("backups"));
+        assertThat(backup.exitCode()).as(backup.output()).isZero();
         use(Node.shared().bootstrapServers(), 1);
         Program.shell("curl -s -d x http://" + gateway() + "/topics/measured/records");
         // Some JVM metrics appear only after the first garbage collection.
