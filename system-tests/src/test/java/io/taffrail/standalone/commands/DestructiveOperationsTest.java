@@ -54,11 +54,11 @@ class DestructiveOperationsTest {
     /** Writes that only add data, or that affect only the caller's own session or consumer. */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/(?!.*/rotate).*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/(?!.*/rotate).*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|connectors|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|queue redrive|webhook (test|attempts)|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|backup (create|verify)|restore|queue redrive|webhook (test|attempts)|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help|profile .*|up|gateway|connect|build|package");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
@@ -162,6 +162,8 @@ class DestructiveOperationsTest {
         // A restart starts real nodes, so the next test runs only its plan.
         Set<String> covered = new HashSet<>(Set.of("cluster restart"));
         rows().filter(row -> !row.isRoute()).forEach(row -> covered.add(row.operation()));
+        // It changes a backup target instead of the cluster. BackupTest runs it.
+        covered.add("backup delete");
         // These need several nodes or an older cluster. GrowTest and JoinTest run them.
         covered.addAll(
                 Set.of(

@@ -96,8 +96,9 @@ class TerminalTest {
     private String terminal(String line, String prompt, String reply)
             throws IOException, InterruptedException {
         Path output = Files.createTempFile(home, "output", null);
+        // The children of a background job ignore Ctrl-C unless the signal is reset.
         String command =
-                "exec '%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s %s"
+                "exec env --default-signal=INT '%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s %s"
                         .formatted(System.getProperty("java.home"), Taffrail.class.getName(), line);
         var builder =
                 new ProcessBuilder(SCRIPT.toString(), "-qec", command, "/dev/null")
