@@ -326,7 +326,7 @@ public final class Backup {
                 ends.entrySet(),
                 end -> {
                     var sink = new LatestValues<>(keys, values);
-                    new LogScan(logs, run, end.getKey(), Partition.EMPTY, sink)
+                    new LogScan(logs::fetch, run, end.getKey(), Partition.EMPTY, sink)
                             .readTo(end.getValue());
                     all.putAll(sink.latest());
                 });
@@ -430,7 +430,7 @@ public final class Backup {
                         copy -> onCopied(partition, copy));
         LogScan.Result scanned;
         try {
-            scanned = new LogScan(logs, run, partition, earlier, writer).readTo(endOffset);
+            scanned = new LogScan(logs::fetch, run, partition, earlier, writer).readTo(endOffset);
         } catch (Router.TopicDeleted e) {
             return false;
         }

@@ -17,12 +17,9 @@ final class LogScan {
     private static final int FETCH_BYTES_MAX = 4 << 20;
     private static final int RESTARTS_MAX = 20;
 
-    /** The reader has no batches, or those of an earlier backup. Neither is a leader epoch. */
-    private static final int NOTHING_COPIED = -1;
+    private static final int UNKNOWN_EPOCH = -1;
 
-    private static final int COPIED_EARLIER = -2;
-
-    private final Logs logs;
+    private final Source log;
     private final Run run;
     private final PartitionRef partition;
     private final Sink sink;
@@ -36,16 +33,28 @@ final class LogScan {
     private int lastEpoch;
     private int lastCrc;
 
-    /** The epoch of the leader that sent the first of the sink's batches. */
-    private int sourceEpoch;
+    /** The epoch of the leader whose log is known to continue the sink's batches. */
+    private int sourceEpoch = UNKNOWN_EPOCH;
+
+    /** Whether some of the sink's batches may be from another replica or process. */
+    private boolean hasOtherSource;
 
     private long beganMs;
     private boolean isCompacted;
+
+    /** Fetches from the partition's leader; see {@link Logs#fetch}. */
+    @FunctionalInterface
+    interface Source {
+        Logs.Fetched fetch(PartitionRef partition, long offset, int lastEpoch, int bytesMax);
+    }
 
     /** Receives the batches in order. */
     interface Sink {
         /** The header wraps the batch in the buffer. Both are valid only during the call. */
         void add(ByteBuffer buffer, BatchHeader header);
+
+        /** The next batches are compacted, and lack keys without those before this offset. */
+        default void dependOn(long endOffset) {}
 
         /** Discards all batches, including those of an earlier backup. */
         void clear(long startOffset);
@@ -60,8 +69,8 @@ final class LogScan {
     /**
      * @param earlier what the sink already has
      */
-    LogScan(Logs logs, Run run, PartitionRef partition, Manifest.Partition earlier, Sink sink) {
-        this.logs = logs;
+    LogScan(Source log, Run run, PartitionRef partition, Manifest.Partition earlier, Sink sink) {
+        this.log = log;
         this.run = run;
         this.partition = partition;
         this.sink = sink;
@@ -69,7 +78,6 @@ final class LogScan {
         this.position = earlier.endOffset();
         this.lastEpoch = earlier.lastEpoch();
         this.lastCrc = earlier.lastCrc();
-        this.sourceEpoch = earlier.ranges().isEmpty() ? NOTHING_COPIED : COPIED_EARLIER;
     }
 
     /** Waits for the transactions that are open before that offset. */
@@ -77,19 +85,16 @@ final class LogScan {
         endOffset = highWatermark;
         beganMs = run.stopwatchMs();
         long advancedMs = beganMs;
-        if (position > 0) {
-            restartIfRewritten();
-        }
         int restarts = 0;
         while (true) {
             int bytesMax =
                     position < endOffset
                             ? Math.min(FETCH_BYTES_MAX, run.limits().objectBytes())
                             : 0;
-            Logs.Fetched fetched = logs.fetch(partition, position, lastEpoch, bytesMax);
+            Logs.Fetched fetched = log.fetch(partition, position, lastEpoch, bytesMax);
             long before = position;
-            if (fetched.isMismatched() || !take(fetched)) {
-                restart(fetched.startOffset(), ++restarts);
+            if (fetched.isMismatched() || !continuesCopy(fetched) || !take(fetched)) {
+                restart(fetched, ++restarts);
             } else if (position >= endOffset) {
                 return new Result(
                         Math.max(startOffset, fetched.startOffset()),
@@ -108,17 +113,28 @@ final class LogScan {
 
     /**
      * A cluster that returned to a copy of its data reuses leader epochs for other records, and has
-     * deleted records again.
+     * deleted records again. A request fails when that happens, so only then is the log compared.
      */
-    private void restartIfRewritten() {
-        Logs.Fetched fetched = logs.fetch(partition, position - 1, -1, 1);
-        ByteBuffer last = CommittedBatches.of(fetched.batches(), fetched.aborted());
-        if (fetched.startOffset() < startOffset
-                || !header.wrapIfComplete(last, last.position())
-                || header.nextOffset() != position
-                || header.crc() != lastCrc) {
-            restart(fetched.startOffset(), 0);
+    private boolean continuesCopy(Logs.Fetched fetched) {
+        boolean isSameSource = !fetched.isRetried() && fetched.leaderEpoch() == sourceEpoch;
+        sourceEpoch = fetched.leaderEpoch();
+        if (isSameSource || position == 0) {
+            return true;
         }
+        if (isCompacted) {
+            // This log may lack the records that replaced the removed ones.
+            return false;
+        }
+        hasOtherSource = true;
+        Logs.Fetched previous = log.fetch(partition, position - 1, -1, 1);
+        if (previous.isRetried()) {
+            sourceEpoch = UNKNOWN_EPOCH;
+        }
+        ByteBuffer last = CommittedBatches.of(previous.batches(), previous.aborted());
+        return fetched.startOffset() >= startOffset
+                && header.wrapIfComplete(last, last.position())
+                && header.nextOffset() == position
+                && header.crc() == lastCrc;
     }
 
     /** Returns false if the batches cannot be combined with those in the sink. */
@@ -130,14 +146,14 @@ final class LogScan {
         }
         if (checkAndFindCompaction(fetched.batches())) {
             // Another copy of the log may have a value whose tombstone this one has removed.
-            if (sourceEpoch != NOTHING_COPIED && sourceEpoch != fetched.leaderEpoch()) {
+            if (hasOtherSource) {
                 return false;
             }
             // The record that replaced a removed one can lie beyond the end offset.
             endOffset = Math.max(endOffset, fetched.stableOffset());
+            sink.dependOn(fetched.stableOffset());
             isCompacted = true;
         }
-        sourceEpoch = sourceEpoch == NOTHING_COPIED ? fetched.leaderEpoch() : sourceEpoch;
         ByteBuffer batches = CommittedBatches.of(fetched.batches(), fetched.aborted());
         long from = position;
         int at = batches.position();
@@ -173,17 +189,18 @@ final class LogScan {
         return isFound;
     }
 
-    private void restart(long fromOffset, int restarts) {
+    private void restart(Logs.Fetched fetched, int restarts) {
         if (restarts > RESTARTS_MAX) {
             throw new BackupException(
                     "The copy of %s was restarted %d times, because its leader kept changing or retention overtook it. Retry when it is stable.",
                     partition, RESTARTS_MAX);
         }
-        sink.clear(fromOffset);
-        startOffset = fromOffset;
-        position = fromOffset;
+        startOffset = fetched.startOffset();
+        position = startOffset;
+        sink.clear(startOffset);
         lastEpoch = -1;
-        sourceEpoch = NOTHING_COPIED;
+        sourceEpoch = fetched.leaderEpoch();
+        hasOtherSource = false;
         beganMs = run.stopwatchMs();
         isCompacted = false;
     }

@@ -1,5 +1,7 @@
 package io.taffrail.backup;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -75,8 +77,10 @@ public record Manifest(
 
         static final Partition EMPTY = new Partition(0, 0, -1, 0, List.of());
 
-        /** The part of a log that ends with the last of these ranges. */
-        static Partition endingWith(long startOffset, List<Range> ranges) {
+        /** The longest part of a log, made of these ranges, that a backup can continue. */
+        static Partition endingWith(long startOffset, List<Range> all) {
+            List<Range> ranges =
+                    all.reversed().stream().dropWhile(Range::needsNext).toList().reversed();
             return ranges.isEmpty()
                     ? EMPTY
                     : new Partition(
@@ -92,6 +96,7 @@ public record Manifest(
      * An object with whole batches.
      *
      * @param oldestMs the lowest of the batches' maximum timestamps
+     * @param needsNext whether compaction may have replaced records up to here with later ones
      */
     public record Range(
             String object,
@@ -100,7 +105,8 @@ public record Manifest(
             int lastCrc,
             long oldestMs,
             int bytes,
-            int crc32c) {}
+            int crc32c,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) boolean needsNext) {}
 
     public record GroupOffset(
             String group, UUID topicId, int partition, long offset, String metadata) {}

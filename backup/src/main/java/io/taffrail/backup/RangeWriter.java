@@ -27,6 +27,7 @@ final class RangeWriter implements LogScan.Sink {
     private int lastEpoch;
     private int lastCrc;
     private long oldestMs;
+    private long neededOffset;
 
     /**
      * @param earlier the copy that the new ranges continue
@@ -73,7 +74,13 @@ final class RangeWriter implements LogScan.Sink {
     }
 
     @Override
+    public void dependOn(long offset) {
+        neededOffset = Math.max(neededOffset, offset);
+    }
+
+    @Override
     public void clear(long newStartOffset) {
+        neededOffset = 0;
         startOffset = newStartOffset;
         size = 0;
         ranges.clear();
@@ -94,7 +101,16 @@ final class RangeWriter implements LogScan.Sink {
         // After a restart, the same offsets can have other bytes.
         String key = "%s-%d-%d-%08x".formatted(prefix, baseOffset, endOffset, checksum);
         repository.put(key, buffer, size);
-        ranges.add(new Range(key, endOffset, lastEpoch, lastCrc, oldestMs, size, checksum));
+        ranges.add(
+                new Range(
+                        key,
+                        endOffset,
+                        lastEpoch,
+                        lastCrc,
+                        oldestMs,
+                        size,
+                        checksum,
+                        endOffset < neededOffset));
         size = 0;
         onChange.accept(Partition.endingWith(startOffset, ranges));
     }

@@ -51,7 +51,8 @@ class RepositoryTest {
                 0,
                 0,
                 bytes.length,
-                Repository.checksum(bytes, bytes.length));
+                Repository.checksum(bytes, bytes.length),
+                false);
     }
 
     private Manifest write(String id, String cluster, long startedMs, Kind kind, Range... ranges) {
@@ -150,7 +151,7 @@ class RepositoryTest {
         assertThat(read.topics().getFirst().partitions())
                 .containsExactly(
                         new Manifest.Partition(
-                                4, 9, 2, 3, List.of(new Range("o", 8, 1, 4, 5, 70, -6))));
+                                4, 9, 2, 3, List.of(new Range("o", 8, 1, 4, 5, 70, -6, false))));
         assertThat(read.offsets())
                 .containsExactly(new Manifest.GroupOffset("g", new UUID(0, 1), 0, 7, ""));
         assertThat(read.queues().getFirst().state()).containsExactly(0, 0, 0, 1);

@@ -217,7 +217,7 @@ public final class Administration {
         router.atLeader(
                 "restore queue " + key.group() + " in",
                 partition,
-                (leader, _) -> {
+                (leader, _, _) -> {
                     var response = router.send(leader, request, 0, QueueStateResponse.class);
                     Rejection error = response.result().error();
                     if (error != null) {

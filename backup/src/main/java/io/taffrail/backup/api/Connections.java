@@ -10,7 +10,10 @@ public interface Connections extends AutoCloseable {
 
     List<NodeAddress> bootstrapServers();
 
-    /** Blocks until the response has arrived. */
+    /**
+     * Blocks until the response has arrived. If a thread sends two requests in a row to a node that
+     * restarts between them, the second fails.
+     */
     ApiMessage send(NodeAddress node, ApiMessage request, short version) throws IOException;
 
     @Override

@@ -47,11 +47,13 @@ public final class Logs {
     /**
      * The response to a fetch.
      *
+     * @param isRetried whether an attempt failed, so that the leader may be another process now
      * @param isMismatched whether the log does not continue the reader's copy at that offset
      * @param batches the last may be truncated
      */
     public record Fetched(
             int leaderEpoch,
+            boolean isRetried,
             boolean isMismatched,
             long startOffset,
             long stableOffset,
@@ -137,7 +139,7 @@ public final class Logs {
         return router.atLeader(
                 "read",
                 partition,
-                (leader, epoch) -> {
+                (leader, epoch, isRetried) -> {
                     var requested =
                             new FetchPartition()
                                     .setPartition(partition.number())
@@ -157,11 +159,15 @@ public final class Logs {
                                     .setTopics(List.of(topic));
                     var response = router.send(leader, request, 15, FetchResponseData.class);
                     Router.check(response.errorCode(), null);
-                    return fetched(response.responses().getFirst().partitions().getFirst(), epoch);
+                    return fetched(
+                            response.responses().getFirst().partitions().getFirst(),
+                            epoch,
+                            isRetried);
                 });
     }
 
-    private static Fetched fetched(FetchResponseData.PartitionData data, int leaderEpoch)
+    private static Fetched fetched(
+            FetchResponseData.PartitionData data, int leaderEpoch, boolean isRetried)
             throws IOException {
         boolean isOutOfRange = data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code();
         if (!isOutOfRange) {
@@ -178,6 +184,7 @@ public final class Logs {
                                 .toList();
         return new Fetched(
                 leaderEpoch,
+                isRetried,
                 isOutOfRange || data.divergingEpoch().endOffset() >= 0,
                 data.logStartOffset(),
                 data.lastStableOffset(),
@@ -197,7 +204,7 @@ public final class Logs {
         return router.atLeader(
                 "restore",
                 partition,
-                (leader, _) -> {
+                (leader, _, _) -> {
                     var request =
                             RestoredRecords.in(
                                     new ProduceRequestData()
@@ -228,7 +235,7 @@ public final class Logs {
         router.atLeader(
                 "set the log start offset of",
                 partition,
-                (leader, _) -> {
+                (leader, _, _) -> {
                     var topic =
                             new DeleteRecordsTopic()
                                     .setName(partition.topic())

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -45,7 +46,7 @@ public final class Router {
     /** A request to the leader of a partition. */
     @FunctionalInterface
     interface LeaderRequest<T> {
-        T send(NodeAddress leader, int leaderEpoch) throws IOException;
+        T send(NodeAddress leader, int leaderEpoch, boolean isRetried) throws IOException;
     }
 
     /** The topic of a request has been deleted. */
@@ -169,15 +170,18 @@ public final class Router {
     }
 
     <T> T atLeader(String verb, PartitionRef partition, LeaderRequest<T> request) {
+        var attempts = new AtomicInteger();
         return retry(
                 verb + " " + partition,
                 () -> {
+                    boolean isRetried = attempts.incrementAndGet() > 1;
                     PartitionImage current =
                             image.partition(partition.topicId(), partition.number());
                     if (current == null) {
                         throw new TopicDeleted(partition);
                     }
-                    return request.send(addressOf(current.leader()), current.leaderEpoch());
+                    return request.send(
+                            addressOf(current.leader()), current.leaderEpoch(), isRetried);
                 });
     }
 

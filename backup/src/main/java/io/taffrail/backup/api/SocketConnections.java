@@ -7,12 +7,11 @@ import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.ExportMetadataRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -35,7 +34,7 @@ import org.apache.kafka.common.utils.Time;
 
 /**
  * Connections on the network layer of Kafka's client, so that all its TLS and SASL settings apply.
- * Each call borrows a selector with its sockets.
+ * Each thread has a selector with its own sockets.
  */
 public final class SocketConnections implements Connections {
 
@@ -45,7 +44,7 @@ public final class SocketConnections implements Connections {
     private static final long POLL_MS = 1_000;
 
     private final AdminClientConfig config;
-    private final Queue<Selector> idle = new ConcurrentLinkedQueue<>();
+    private final Map<Thread, Selector> selectors = new HashMap<>();
 
     /**
      * @param settings those of a Kafka client
@@ -63,7 +62,7 @@ public final class SocketConnections implements Connections {
 
     @Override
     public ApiMessage send(NodeAddress node, ApiMessage request, short version) throws IOException {
-        Selector selector = Objects.requireNonNullElseGet(idle.poll(), this::newSelector);
+        Selector selector = selector();
         try {
             if (request instanceof ExportMetadataRequest) {
                 requireBackups(selector, node);
@@ -72,9 +71,14 @@ public final class SocketConnections implements Connections {
         } catch (IOException | RuntimeException e) {
             selector.close(node.toString());
             throw e;
-        } finally {
-            idle.add(selector);
         }
+    }
+
+    private synchronized Selector selector() {
+        for (Thread ended : selectors.keySet().stream().filter(each -> !each.isAlive()).toList()) {
+            Objects.requireNonNull(selectors.remove(ended)).close();
+        }
+        return selectors.computeIfAbsent(Thread.currentThread(), _ -> newSelector());
     }
 
     /** A broker closes the connection for an API that it does not know, without saying why. */
@@ -162,8 +166,8 @@ public final class SocketConnections implements Connections {
     }
 
     @Override
-    public void close() {
-        idle.forEach(Selector::close);
-        idle.clear();
+    public synchronized void close() {
+        selectors.values().forEach(Selector::close);
+        selectors.clear();
     }
 }

@@ -72,6 +72,10 @@ final class BackupCreateCommand implements Callable<Integer> {
         if (everyMs >= 0 && everyMs < 1_000) {
             throw new CommandFailure("--every " + every + " is too short. Use at least 1s.");
         }
+        if (everyMs >= 0) {
+            // A retry cannot correct an invalid URL.
+            options.open(target).close();
+        }
         while (true) {
             Run run = limits.newRun();
             long nextMs = run.stopwatchMs() + everyMs;
