@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.journal;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.volume.Volume;
 import io.taffrail.kernel.disk.DiskFullException;
+import io.taffrail.kernel.disk.HugePages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -306,6 +307,15 @@ public final class Journal {
         checkpoint(regions.get((next + 1) % regions.size()));
         regions.get(next).beginAt(nextSequence);
         current = next;
+    }
+
+    /** Builds later frames in memory that the disk reads faster. Call it after a commit. */
+    void useHugePage() {
+        HugePages.allocate(size.frameBytes()).ifPresent(this::buildFramesIn);
+    }
+
+    private synchronized void buildFramesIn(ByteBuffer buffer) {
+        frame = frame == null ? null : new JournalFrame(buffer);
     }
 
     /** Lets segments be synced in parallel. By default they are synced on the calling thread. */

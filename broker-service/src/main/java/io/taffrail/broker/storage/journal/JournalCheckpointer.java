@@ -38,11 +38,17 @@ public final class JournalCheckpointer implements AutoCloseable {
     }
 
     private void run() {
+        boolean isFirst = true;
         while (!isClosed) {
             work.acquireUninterruptibly();
             work.drainPermits();
             if (!isClosed) {
                 try {
+                    if (isFirst) {
+                        // Only a journal that fills its files is worth the time and memory.
+                        isFirst = false;
+                        journal.useHugePage();
+                    }
                     journal.checkpoint();
                 } catch (DiskFullException e) {
                     // No file descriptor was available. The next commit retries.

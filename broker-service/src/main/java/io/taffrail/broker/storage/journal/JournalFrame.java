@@ -69,10 +69,17 @@ final class JournalFrame {
      * @param capacityBytes the maximum frame size, a multiple of {@link #ALIGNMENT}
      */
     JournalFrame(int capacityBytes) {
-        buffer =
+        this(
                 ByteBuffer.allocateDirect(capacityBytes + ALIGNMENT)
                         .alignedSlice(ALIGNMENT)
-                        .slice(0, capacityBytes);
+                        .slice(0, capacityBytes));
+    }
+
+    /**
+     * @param buffer direct memory at a multiple of {@link #ALIGNMENT}
+     */
+    JournalFrame(ByteBuffer buffer) {
+        this.buffer = buffer;
     }
 
     /** The size of the tail's entry in a frame. */

@@ -8,11 +8,13 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.WatchedDisk;
+import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.log.LogFixture;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.BatchValidator;
+import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.runtime.Clock;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.util.FileSystemUtils;
 
 class LogDirectoryTest {
 
@@ -199,6 +203,48 @@ class LogDirectoryTest {
         assertThat(failure.get()).isNull();
         loop.close();
         directory.close(name -> -1);
+    }
+
+    /** The frames move to other memory when the first file is full. */
+    @Test
+    void aJournalThatHasFilledItsFilesIsReplayed(@TempDir Path real, @TempDir Path crashed)
+            throws Exception {
+        var loop = new ThreadLoop("log", 1000, Clock.system(), _ -> {});
+        var size = new Journal.Size(3, 32 << 10, 16 << 10);
+        LogDirectory directory =
+                LogDirectory.open(
+                        Disk.real(),
+                        real,
+                        1,
+                        "cluster",
+                        UUID::randomUUID,
+                        _ -> {},
+                        size,
+                        VolumeLimits.none());
+        PartitionLog log = openLog(directory);
+        try (var commit = new GroupCommit(directory, Clock.system(), DiskObserver.NONE)) {
+            for (int i = 0; i < 100; i++) {
+                var synced = new CompletableFuture<Void>();
+                loop.execute(() -> {
+                    append(log, 1);
+                    commit.request(log, loop, () -> synced.complete(null));
+                });
+                synced.join();
+            }
+        }
+        loop.close();
+        FileSystemUtils.copyRecursively(real, crashed);
+        directory.close(_ -> -1);
+        Path segment =
+                crashed.resolve(real.relativize(log.directory())).resolve("0".repeat(20) + ".log");
+        byte[] whole = Files.readAllBytes(segment);
+        Files.write(segment, Arrays.copyOf(whole, whole.length - 1));
+
+        LogDirectory recovered =
+                LogDirectory.open(Disk.real(), crashed, 1, "cluster", UUID::randomUUID, _ -> {});
+
+        assertThat(openLog(recovered).view().endOffset()).isEqualTo(100);
+        recovered.close(_ -> -1);
     }
 
     @Test
