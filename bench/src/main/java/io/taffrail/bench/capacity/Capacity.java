@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * another's.
  */
 public final class Capacity {
-    private static final int WARM_UP_SECONDS_MAX = 30;
+    private static final int WARM_UP_SECONDS_MAX = 60;
 
     /**
      * A rate has levelled off when it has not exceeded its best by this factor for some seconds.
@@ -27,6 +27,9 @@ public final class Capacity {
     private static final double LEVEL = 1.03;
 
     private static final int LEVEL_SECONDS = 3;
+
+    /** The rate can also stay level for seconds while the compiler takes more than this of each. */
+    private static final long IDLE_COMPILER_US = 50_000;
 
     private final List<Server> servers;
     private final int rounds;
@@ -82,7 +85,7 @@ public final class Capacity {
             server.pin("0,1");
             var topic = new LoadTopic(load, server, replicas, server.name().equals(synced), replay);
             topics.put(server, topic);
-            warmUp(topic);
+            warmUp(server, topic);
         }
         for (Server server : servers) {
             server.pin("0");
@@ -100,13 +103,15 @@ public final class Capacity {
         }
     }
 
-    private void warmUp(LoadTopic topic) throws IOException {
+    private void warmUp(Server server, LoadTopic topic) throws IOException {
         double best = 0;
         for (int second = 0, level = 0;
                 second < WARM_UP_SECONDS_MAX && level < LEVEL_SECONDS;
                 second++) {
+            long compiledUs = server.compilerUs();
             double rate = topic.run(replay, 1).perSecond();
-            level = rate < best * LEVEL ? level + 1 : 0;
+            boolean isCompiling = server.compilerUs() - compiledUs > IDLE_COMPILER_US;
+            level = rate < best * LEVEL && !isCompiling ? level + 1 : 0;
             best = Math.max(best, rate);
         }
     }

@@ -40,11 +40,7 @@ record Server(String name, String bootstrap, List<String> pids) {
         long diskBytes = 0;
         for (String pid : pids) {
             Path process = Path.of("/proc", pid);
-            String[] stat =
-                    Files.readString(process.resolve("stat"))
-                            .replaceFirst(".*\\) ", "")
-                            .split(" ", -1);
-            ticks += Long.parseLong(stat[11]) + Long.parseLong(stat[12]);
+            ticks += ticks(Files.readString(process.resolve("stat")));
             diskBytes += sum(process.resolve("io"), "write_bytes:.*");
             try (Stream<Path> threads = Files.list(process.resolve("task"))) {
                 for (Path thread : threads.toList()) {
@@ -53,6 +49,29 @@ record Server(String name, String bootstrap, List<String> pids) {
             }
         }
         return new Counters(ticks * TICK_US, switches, diskBytes);
+    }
+
+    /** The CPU time of the JIT compilers' current threads. */
+    long compilerUs() throws IOException {
+        long ticks = 0;
+        for (String pid : pids) {
+            try (Stream<Path> threads = Files.list(Path.of("/proc", pid, "task"))) {
+                for (Path thread : threads.toList()) {
+                    try {
+                        String stat = Files.readString(thread.resolve("stat"));
+                        ticks += stat.contains(" CompilerThre) ") ? ticks(stat) : 0;
+                    } catch (IOException threadEnded) {
+                        // A JVM ends only idle compiler threads.
+                    }
+                }
+            }
+        }
+        return ticks * TICK_US;
+    }
+
+    private static long ticks(String stat) {
+        String[] fields = stat.replaceFirst(".*\\) ", "").split(" ", -1);
+        return Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
     }
 
     private static long sum(Path file, String linePattern) throws IOException {
