@@ -44,7 +44,9 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                             Map.of(TopicConfigs.CLEANUP_POLICY, "compact"));
             case IdempotencyTopic.NAME ->
                     new CreationDefaults(
-                            IdempotencyTopic.PARTITIONS, stateReplicas(image), Map.of());
+                            IdempotencyTopic.partitionsFor(stateReplicas(image)),
+                            stateReplicas(image),
+                            Map.of());
             case QueueStateTopic.NAME -> ofQueueState(effective, image);
             case CoordinatedTopics.CONSUMER_OFFSETS -> ofConsumerOffsets(effective);
             case CoordinatedTopics.TRANSACTION_STATE -> ofTransactionState(effective);

@@ -28,6 +28,7 @@ public final class GatewaySimulation {
     private final Random random;
     private final SimDeployment cluster;
     private final int partitions;
+    private final int keyPartitions;
 
     private final WriteLedger ledger = new WriteLedger();
     private final List<SimWriter> writers = new ArrayList<>();
@@ -40,6 +41,7 @@ public final class GatewaySimulation {
     public GatewaySimulation(long seed) {
         random = new Random(seed);
         partitions = 1 + random.nextInt(2);
+        keyPartitions = seed % 4 == 3 ? 1 : IdempotencyTopic.PARTITIONS;
         cluster = new SimDeployment(random);
     }
 
@@ -47,7 +49,7 @@ public final class GatewaySimulation {
         cluster.start();
         cluster.createTopic(TOPIC, partitions);
         cluster.createTopic(SimTableClient.TOPIC, partitions);
-        cluster.createTopic(IdempotencyTopic.NAME, IdempotencyTopic.PARTITIONS);
+        cluster.createTopic(IdempotencyTopic.NAME, keyPartitions);
         for (Kind kind :
                 List.of(
                         Kind.PLAIN,

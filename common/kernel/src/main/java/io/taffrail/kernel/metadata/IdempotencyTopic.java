@@ -9,16 +9,21 @@ public final class IdempotencyTopic {
 
     public static final String NAME = "__idempotency_keys";
 
-    /**
-     * The initial number of partitions. Each has one transaction at a time, shared by the requests
-     * for its keys.
-     */
+    /** The partitions in a cluster. Each has one transaction at a time, shared by its keys. */
     public static final int PARTITIONS = 4;
 
     /** How long a key is retained, unless the topic's {@code retention.ms} is changed. */
     public static final long RETENTION_MS = 24 * 3_600_000L;
 
     private IdempotencyTopic() {}
+
+    /**
+     * The initial number of partitions. A single node gets one: fewer, larger transactions double
+     * its throughput, and no other gateway could share the work.
+     */
+    public static int partitionsFor(int replicationFactor) {
+        return replicationFactor == 1 ? 1 : PARTITIONS;
+    }
 
     /** The coordinator of this ID is the gateway that writes to the partition. */
     public static String transactionalId(int partition) {

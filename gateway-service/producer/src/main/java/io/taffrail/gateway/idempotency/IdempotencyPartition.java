@@ -97,14 +97,15 @@ final class IdempotencyPartition implements CommitSteps<IdempotencyPartition.Wri
             LongSupplier retentionMs,
             BooleanSupplier mayUseSpares,
             KeyLog log,
-            KeyMemory memory) {
+            KeyMemory memory,
+            int indexCount) {
         this.ports = ports;
         this.partition = partition;
         this.retentionMs = retentionMs;
         this.mayUseSpares = mayUseSpares;
         this.log = log;
         this.memory = memory;
-        this.table = new KeyTable(memory);
+        this.table = new KeyTable(memory, indexCount);
         String id = IdempotencyTopic.transactionalId(partition.partition());
         this.commits = new TransactionBatcher<>(ports, List.of(id), true, this);
     }

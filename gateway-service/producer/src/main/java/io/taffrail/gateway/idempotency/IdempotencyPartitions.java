@@ -38,6 +38,8 @@ public final class IdempotencyPartitions {
     /** Gateways of earlier releases rely on the main transactional id to fence their peers. */
     private boolean mayUseSpares;
 
+    private int partitions;
+
     /**
      * @param nodeId this gateway's id
      * @param retentionMs how long a key is kept
@@ -73,7 +75,7 @@ public final class IdempotencyPartitions {
     private void apply(MetadataImage image) {
         mayUseSpares = image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.SPARE_KEY_IDS;
         TopicImage topic = image.topic(IdempotencyTopic.NAME);
-        int partitions = topic == null ? 0 : topic.partitions().size();
+        partitions = topic == null ? 0 : topic.partitions().size();
         owned.entrySet()
                 .removeIf(keyPartition -> {
                     boolean isLost =
@@ -95,7 +97,13 @@ public final class IdempotencyPartitions {
         var partition = new TopicPartition(IdempotencyTopic.NAME, number);
         var log = new KeyLog(reader, ports.loop(), partition);
         return new IdempotencyPartition(
-                ports, partition, retentionMs, () -> mayUseSpares, log, memory);
+                ports,
+                partition,
+                retentionMs,
+                () -> mayUseSpares,
+                log,
+                memory,
+                Math.ceilDiv(IdempotencyTopic.PARTITIONS, partitions));
     }
 
     /** Thread-safe. The same write may be retried after any rejection. */

@@ -62,7 +62,7 @@ final class KeyTopic {
             create(
                     new NewTopic(
                             IdempotencyTopic.NAME,
-                            IdempotencyTopic.PARTITIONS,
+                            IdempotencyTopic.partitionsFor(replicas),
                             replicas,
                             Map.of(),
                             SETTINGS));

@@ -20,8 +20,10 @@ public final class TransactionBatcher<W extends WaitingWrite> {
 
     private static final int WAKE_MS = 20;
 
-    /** How long to wait for the clients of the previous transaction to send their next writes. */
-    private static final int LINGER_MS = 2;
+    /** The limits of the wait for the clients of the previous transaction. */
+    private static final long LINGER_NS_MIN = 2 * TransactionPorts.NS_PER_MS;
+
+    private static final long LINGER_NS_MAX = 6 * TransactionPorts.NS_PER_MS;
 
     /**
      * The delay before the main id is retried. A successor initializes only the main id, so an open
@@ -58,7 +60,7 @@ public final class TransactionBatcher<W extends WaitingWrite> {
         boolean hasFailedToInitialize;
         @Nullable ProducerIdentity identity;
         int lastWrites;
-        long lastEndNs;
+        long lingerUntilNs;
 
         Producer(String mainId) {
             this.mainId = mainId;
@@ -176,11 +178,11 @@ public final class TransactionBatcher<W extends WaitingWrite> {
 
     /**
      * Clients that wait for each response send their next writes at about the same time. Otherwise
-     * the first would start a transaction alone, and all others would wait for it.
+     * the first would start a transaction alone, and all others would wait for it. Waiting longer
+     * than a transaction takes would gain nothing.
      */
     private boolean areMoreExpected(Producer producer) {
-        return queue.size() < producer.lastWrites
-                && !ports.hasPassed(producer.lastEndNs + LINGER_MS * TransactionPorts.NS_PER_MS);
+        return queue.size() < producer.lastWrites && !ports.hasPassed(producer.lingerUntilNs);
     }
 
     private void awaitMore() {
@@ -310,11 +312,13 @@ public final class TransactionBatcher<W extends WaitingWrite> {
             producer.identity = ended.next();
             producer.isBusy = false;
             producer.lastWrites = group.size();
-            producer.lastEndNs = ports.clock().nanoTime();
+            long nowNs = ports.clock().nanoTime();
+            producer.lingerUntilNs =
+                    nowNs + Math.clamp(nowNs - startNs, LINGER_NS_MIN, LINGER_NS_MAX);
             TransactionFailure failure = ended.failure();
             switch (ended.result()) {
                 case COMMITTED -> {
-                    ports.onCommitted().accept(ports.clock().nanoTime() - startNs);
+                    ports.onCommitted().accept(nowNs - startNs);
                     steps.committed(group, positions, last);
                     long returnNs = producer.initializedNs + SPARE_MS * TransactionPorts.NS_PER_MS;
                     if (producer.spare > 0 && ports.hasPassed(returnNs)) {
@@ -327,7 +331,7 @@ public final class TransactionBatcher<W extends WaitingWrite> {
                         useNextId(producer);
                     }
                     TransactionFailure cause = Objects.requireNonNull(failure);
-                    rejecting.onFailure(cause, ports.clock().nanoTime());
+                    rejecting.onFailure(cause, nowNs);
                     queue.settle(group, cause)
                             .forEach(write -> steps.rejected(write, cause.of(write.write())));
                 }

@@ -91,11 +91,12 @@ final class TransactionRun {
         if (lastPartition != null) {
             partitions.add(lastPartition);
         }
-        if (partitions.size() < 2) {
-            write();
-            return;
+        if (partitions.size() > 1) {
+            // Leaders hold the records until their partitions are added, and add them if this
+            // fails.
+            var _ = ports.transactions().add(id, producer, partitions);
         }
-        ports.transactions().add(id, producer, partitions).thenAccept(_ -> runOnLoop(this::write));
+        write();
     }
 
     private void write() {

@@ -97,6 +97,9 @@ class ExactlyOnceTest {
             if (seed % 2 == 0) {
                 gateways.allowSpares();
             }
+            if (seed % 5 != 0) {
+                gateways.addKeyPartitions();
+            }
             for (int i = 0; i < GATEWAYS; i++) {
                 gateways.start(FIRST + i);
             }

@@ -16,6 +16,7 @@ import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.gateway.transaction.VirtualTime;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
@@ -64,6 +65,11 @@ final class Gateways implements AutoCloseable {
         // Their transaction coordinators keep running when a test kills the rest of a gateway.
         cluster.addGateway(FIRST + 1);
         cluster.addGateway(FIRST + 2);
+    }
+
+    /** Otherwise the first write creates the topic as for a single node. */
+    void addKeyPartitions() {
+        cluster.addTopic(IdempotencyTopic.NAME, IdempotencyTopic.PARTITIONS);
     }
 
     /** One run of a gateway, from its start until it is killed. */

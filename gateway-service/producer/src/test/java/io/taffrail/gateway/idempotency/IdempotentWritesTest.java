@@ -25,13 +25,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Idempotency keys without gateway failures or message loss. */
+@ParameterizedClass(name = "single node: {0}")
+@ValueSource(booleans = {false, true})
 class IdempotentWritesTest {
 
     private final Gateways gateways = new Gateways(new Random(1), 0);
+    private final int keyPartitions;
 
-    IdempotentWritesTest() {
+    IdempotentWritesTest(boolean isSingleNode) {
+        keyPartitions = isSingleNode ? 1 : IdempotencyTopic.PARTITIONS;
+        if (!isSingleNode) {
+            gateways.addKeyPartitions();
+        }
         for (int shard = 0; shard < 3; shard++) {
             gateways.assign(shard, FIRST);
         }
@@ -159,7 +168,17 @@ class IdempotentWritesTest {
         assertThat(gateways.transactions.committed(ORDERS)).hasSize(401);
         assertThat(gateways.cluster.batches(ORDERS).size() - before)
                 .as("a batch and a marker for each partition of keys")
-                .isLessThanOrEqualTo(2 * IdempotencyTopic.PARTITIONS);
+                .isLessThanOrEqualTo(2 * keyPartitions);
+    }
+
+    @Test
+    void mostOfTheIndexLimitIsUsable() {
+        gateways.keyBytesMax = 60_000;
+        Gateways.Gateway one = gateways.start(FIRST);
+
+        for (int i = 0; i < 60_000 / 50; i++) {
+            assertThat(written(write(one, "k" + i, "x")).isRepeated()).isFalse();
+        }
     }
 
     @Test
