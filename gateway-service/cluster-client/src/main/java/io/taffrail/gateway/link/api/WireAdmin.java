@@ -2,6 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.ClusterAdmin;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.ValidateOnly;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Sends cluster changes to the active controller. */
 public final class WireAdmin implements ClusterAdmin {
@@ -182,6 +184,12 @@ public final class WireAdmin implements ClusterAdmin {
     }
 
     private CallResult<ProducerIdentity> allocated(AllocateProducerIdsResponseData response) {
+        if (response.errorCode() == Errors.STALE_BROKER_EPOCH.code()
+                || response.errorCode() == Errors.BROKER_ID_NOT_REGISTERED.code()) {
+            return CallResult.failure(
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                    "gateway " + nodeId + " is registering with the controller: retry");
+        }
         if (CallErrors.isError(response.errorCode())) {
             return CallErrors.of(response.errorCode(), null, "requesting a producer id");
         }
