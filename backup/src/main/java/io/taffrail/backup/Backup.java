@@ -23,6 +23,8 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -57,6 +59,8 @@ public final class Backup {
 
     /** This many small objects at the end of a partition are copied again, into one. */
     private static final int SMALL_OBJECTS_MAX = 32;
+
+    private static final int ATTEMPTS_MAX = 3;
 
     private final Router router;
     private final Logs logs;
@@ -155,7 +159,7 @@ public final class Backup {
         begin(isFull);
         Manifest manifest;
         try {
-            manifest = copy(first);
+            manifest = copyWithoutRestart(first);
         } catch (BackupException e) {
             saveAfterFailure();
             throw e;
@@ -244,6 +248,33 @@ public final class Backup {
                 : Partition.endingWith(earlier.startOffset(), kept);
     }
 
+    /**
+     * If all brokers were restarted meanwhile, they may have returned to a copy of their data. The
+     * positions are then read again, and each partition is compared and continued.
+     */
+    private Manifest copyWithoutRestart(MetadataImage first) {
+        MetadataImage before = first;
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            warnings.clear();
+            Manifest manifest = copy(before);
+            MetadataImage after = router.metadata().image();
+            if (!Collections.disjoint(brokerProcesses(before), brokerProcesses(after))) {
+                return manifest;
+            }
+            before = after;
+        }
+        throw new BackupException(
+                "All brokers were restarted %d times during the backup. Retry when they are stable.",
+                ATTEMPTS_MAX);
+    }
+
+    private static List<UUID> brokerProcesses(MetadataImage image) {
+        return image.nodes().stream()
+                .filter(node -> node.role() == NodeRole.BROKER && !node.fenced())
+                .map(NodeImage::incarnationId)
+                .toList();
+    }
+
     private Manifest copy(MetadataImage first) {
         var offsets =
                 latestValues(
@@ -326,7 +357,7 @@ public final class Backup {
                 ends.entrySet(),
                 end -> {
                     var sink = new LatestValues<>(keys, values);
-                    new LogScan(logs::fetch, run, end.getKey(), Partition.EMPTY, sink)
+                    new LogScan(logs, run, end.getKey(), Partition.EMPTY, sink)
                             .readTo(end.getValue());
                     all.putAll(sink.latest());
                 });
@@ -430,7 +461,7 @@ public final class Backup {
                         copy -> onCopied(partition, copy));
         LogScan.Result scanned;
         try {
-            scanned = new LogScan(logs::fetch, run, partition, earlier, writer).readTo(endOffset);
+            scanned = new LogScan(logs, run, partition, earlier, writer).readTo(endOffset);
         } catch (Router.TopicDeleted e) {
             return false;
         }
@@ -440,7 +471,8 @@ public final class Backup {
                         scanned.startOffset(),
                         scanned.endOffset(),
                         scanned.lastEpoch(),
-                        scanned.lastCrc(),
+                        scanned.checked().offset(),
+                        scanned.checked().crc(),
                         writer.finish(scanned.startOffset())));
         long retainedMs =
                 EffectiveConfigs.ofCluster(router.image())

@@ -1,5 +1,6 @@
 package io.taffrail.backup;
 
+import io.taffrail.backup.api.LogSource;
 import io.taffrail.backup.api.Logs;
 import io.taffrail.backup.api.PartitionRef;
 import io.taffrail.backup.run.BackupException;
@@ -7,6 +8,7 @@ import io.taffrail.backup.run.Run;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.CommittedBatches;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the committed batches of one partition up to an offset, as one consistent history. Aborted
@@ -17,9 +19,7 @@ final class LogScan {
     private static final int FETCH_BYTES_MAX = 4 << 20;
     private static final int RESTARTS_MAX = 20;
 
-    private static final int UNKNOWN_EPOCH = -1;
-
-    private final Source log;
+    private final LogSource log;
     private final Run run;
     private final PartitionRef partition;
     private final Sink sink;
@@ -31,21 +31,26 @@ final class LogScan {
     private long position;
     private long endOffset;
     private int lastEpoch;
-    private int lastCrc;
 
-    /** The epoch of the leader whose log is known to continue the sink's batches. */
-    private int sourceEpoch = UNKNOWN_EPOCH;
+    /**
+     * The sink's batches depend on the log up to here: transaction markers and the records that
+     * replaced compacted ones can lie beyond the position.
+     */
+    private Checkpoint checked;
+
+    /** The epoch of the leader that is known to have that log. */
+    private int sourceEpoch;
 
     /** Whether some of the sink's batches may be from another replica or process. */
     private boolean hasOtherSource;
 
+    private int restarts;
     private long beganMs;
     private boolean isCompacted;
 
-    /** Fetches from the partition's leader; see {@link Logs#fetch}. */
-    @FunctionalInterface
-    interface Source {
-        Logs.Fetched fetch(PartitionRef partition, long offset, int lastEpoch, int bytesMax);
+    /** The batch that ends at an offset, which identifies the log up to there. */
+    record Checkpoint(long offset, int crc) {
+        static final Checkpoint NONE = new Checkpoint(0, 0);
     }
 
     /** Receives the batches in order. */
@@ -53,8 +58,8 @@ final class LogScan {
         /** The header wraps the batch in the buffer. Both are valid only during the call. */
         void add(ByteBuffer buffer, BatchHeader header);
 
-        /** The next batches are compacted, and lack keys without those before this offset. */
-        default void dependOn(long endOffset) {}
+        /** The next batches are valid in any log that has this batch. */
+        default void dependOn(Checkpoint checked) {}
 
         /** Discards all batches, including those of an earlier backup. */
         void clear(long startOffset);
@@ -64,12 +69,16 @@ final class LogScan {
      * @param compactedForMs how long the scan took if it read compacted batches, otherwise -1
      */
     record Result(
-            long startOffset, long endOffset, int lastEpoch, int lastCrc, long compactedForMs) {}
+            long startOffset,
+            long endOffset,
+            int lastEpoch,
+            Checkpoint checked,
+            long compactedForMs) {}
 
     /**
      * @param earlier what the sink already has
      */
-    LogScan(Source log, Run run, PartitionRef partition, Manifest.Partition earlier, Sink sink) {
+    LogScan(LogSource log, Run run, PartitionRef partition, Manifest.Partition earlier, Sink sink) {
         this.log = log;
         this.run = run;
         this.partition = partition;
@@ -77,7 +86,7 @@ final class LogScan {
         this.startOffset = earlier.startOffset();
         this.position = earlier.endOffset();
         this.lastEpoch = earlier.lastEpoch();
-        this.lastCrc = earlier.lastCrc();
+        this.checked = new Checkpoint(earlier.checkedOffset(), earlier.lastCrc());
     }
 
     /** Waits for the transactions that are open before that offset. */
@@ -85,7 +94,7 @@ final class LogScan {
         endOffset = highWatermark;
         beganMs = run.stopwatchMs();
         long advancedMs = beganMs;
-        int restarts = 0;
+        verify();
         while (true) {
             int bytesMax =
                     position < endOffset
@@ -93,15 +102,25 @@ final class LogScan {
                             : 0;
             Logs.Fetched fetched = log.fetch(partition, position, lastEpoch, bytesMax);
             long before = position;
-            if (fetched.isMismatched() || !continuesCopy(fetched) || !take(fetched)) {
-                restart(fetched, ++restarts);
+            if (position == 0) {
+                sourceEpoch = fetched.leaderEpoch();
+            }
+            if (position > 0 && !isFromSource(fetched) || !checkpoint(fetched)) {
+                verify();
+            } else if (fetched.isMismatched() || !take(fetched)) {
+                restart(fetched);
             } else if (position >= endOffset) {
                 return new Result(
                         Math.max(startOffset, fetched.startOffset()),
                         position,
                         lastEpoch,
-                        lastCrc,
+                        checked,
                         isCompacted ? run.stopwatchMs() - beganMs : -1);
+            } else if (fetched.highWatermark() < endOffset) {
+                // Records were lost, or a new leader does not know the end yet.
+                endOffset = Math.min(endOffset, log.highWatermark(partition));
+                // That request may have been the one that failed.
+                sourceEpoch = -1;
             }
             if (position != before) {
                 advancedMs = run.stopwatchMs();
@@ -111,39 +130,53 @@ final class LogScan {
         }
     }
 
-    /**
-     * A cluster that returned to a copy of its data reuses leader epochs for other records, and has
-     * deleted records again. A request fails when that happens, so only then is the log compared.
-     */
-    private boolean continuesCopy(Logs.Fetched fetched) {
-        boolean isSameSource = !fetched.isRetried() && fetched.leaderEpoch() == sourceEpoch;
-        sourceEpoch = fetched.leaderEpoch();
-        if (isSameSource || position == 0) {
+    /** A cluster that returned to a copy of its data reuses leader epochs, but a request fails. */
+    private boolean isFromSource(Logs.Fetched fetched) {
+        return !fetched.isRetried() && fetched.leaderEpoch() == sourceEpoch;
+    }
+
+    /** Notes the end of the log that sent these batches. Returns false if that leader is gone. */
+    private boolean checkpoint(Logs.Fetched fetched) {
+        if (!fetched.batches().hasRemaining() || fetched.highWatermark() <= checked.offset()) {
             return true;
         }
-        if (isCompacted) {
-            // This log may lack the records that replaced the removed ones.
+        Logs.Fetched last = log.batchBefore(partition, fetched.highWatermark());
+        Checkpoint found = checkpointOf(last);
+        if (!isFromSource(last) || found == null) {
             return false;
         }
-        hasOtherSource = true;
-        Logs.Fetched previous = log.fetch(partition, position - 1, -1, 1);
-        if (previous.isRetried()) {
-            sourceEpoch = UNKNOWN_EPOCH;
+        checked = found;
+        return true;
+    }
+
+    private @Nullable Checkpoint checkpointOf(Logs.Fetched one) {
+        return header.wrapIfComplete(one.batches(), one.batches().position())
+                ? new Checkpoint(header.nextOffset(), header.crc())
+                : null;
+    }
+
+    /** Restarts the copy unless the present leader has the log that it depends on. */
+    private void verify() {
+        if (position == 0) {
+            checked = Checkpoint.NONE;
+            return;
         }
-        ByteBuffer last = CommittedBatches.of(previous.batches(), previous.aborted());
-        return fetched.startOffset() >= startOffset
-                && header.wrapIfComplete(last, last.position())
-                && header.nextOffset() == position
-                && header.crc() == lastCrc;
+        long offset = Math.max(position, checked.offset());
+        Logs.Fetched last = log.batchBefore(partition, offset);
+        if (checkpointOf(last) == null && log.highWatermark(partition) >= offset) {
+            // A new leader returns no batch until it knows the end of its log.
+            last = log.batchBefore(partition, offset);
+        }
+        sourceEpoch = last.leaderEpoch();
+        hasOtherSource = true;
+        // After a return to a copy of the data, deleted records can be back.
+        if (last.startOffset() < startOffset || !checked.equals(checkpointOf(last))) {
+            restart(last);
+        }
     }
 
     /** Returns false if the batches cannot be combined with those in the sink. */
     private boolean take(Logs.Fetched fetched) {
-        if (!fetched.batches().hasRemaining()) {
-            // After an unclean election, the log can end earlier than it did.
-            endOffset = Math.min(endOffset, fetched.highWatermark());
-            return true;
-        }
         if (checkAndFindCompaction(fetched.batches())) {
             // Another copy of the log may have a value whose tombstone this one has removed.
             if (hasOtherSource) {
@@ -151,9 +184,9 @@ final class LogScan {
             }
             // The record that replaced a removed one can lie beyond the end offset.
             endOffset = Math.max(endOffset, fetched.stableOffset());
-            sink.dependOn(fetched.stableOffset());
             isCompacted = true;
         }
+        sink.dependOn(checked);
         ByteBuffer batches = CommittedBatches.of(fetched.batches(), fetched.aborted());
         long from = position;
         int at = batches.position();
@@ -165,7 +198,6 @@ final class LogScan {
             }
             position = header.nextOffset();
             lastEpoch = header.partitionLeaderEpoch();
-            lastCrc = header.crc();
         }
         run.onCopied(position - from, at - batches.position());
         return true;
@@ -189,8 +221,8 @@ final class LogScan {
         return isFound;
     }
 
-    private void restart(Logs.Fetched fetched, int restarts) {
-        if (restarts > RESTARTS_MAX) {
+    private void restart(Logs.Fetched fetched) {
+        if (++restarts > RESTARTS_MAX) {
             throw new BackupException(
                     "The copy of %s was restarted %d times, because its leader kept changing or retention overtook it. Retry when it is stable.",
                     partition, RESTARTS_MAX);
@@ -199,6 +231,7 @@ final class LogScan {
         position = startOffset;
         sink.clear(startOffset);
         lastEpoch = -1;
+        checked = Checkpoint.NONE;
         sourceEpoch = fetched.leaderEpoch();
         hasOtherSource = false;
         beganMs = run.stopwatchMs();

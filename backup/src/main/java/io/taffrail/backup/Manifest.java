@@ -70,23 +70,28 @@ public record Manifest(
      * The committed records between two offsets.
      *
      * @param lastEpoch the leader epoch of the batch before the end offset, or -1
-     * @param lastCrc the checksum of that batch
+     * @param checkedOffset the end of the log on which the copy depends, or 0 if it is unknown
+     * @param lastCrc the checksum of the batch before that offset
      */
     public record Partition(
-            long startOffset, long endOffset, int lastEpoch, int lastCrc, List<Range> ranges) {
+            long startOffset,
+            long endOffset,
+            int lastEpoch,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) long checkedOffset,
+            int lastCrc,
+            List<Range> ranges) {
 
-        static final Partition EMPTY = new Partition(0, 0, -1, 0, List.of());
+        static final Partition EMPTY = new Partition(0, 0, -1, 0, 0, List.of());
 
-        /** The longest part of a log, made of these ranges, that a backup can continue. */
-        static Partition endingWith(long startOffset, List<Range> all) {
-            List<Range> ranges =
-                    all.reversed().stream().dropWhile(Range::needsNext).toList().reversed();
+        /** The part of a log that ends with the last of these ranges. */
+        static Partition endingWith(long startOffset, List<Range> ranges) {
             return ranges.isEmpty()
                     ? EMPTY
                     : new Partition(
                             startOffset,
                             ranges.getLast().endOffset,
                             ranges.getLast().lastEpoch,
+                            ranges.getLast().checkedOffset,
                             ranges.getLast().lastCrc,
                             List.copyOf(ranges));
         }
@@ -96,17 +101,16 @@ public record Manifest(
      * An object with whole batches.
      *
      * @param oldestMs the lowest of the batches' maximum timestamps
-     * @param needsNext whether compaction may have replaced records up to here with later ones
      */
     public record Range(
             String object,
             long endOffset,
             int lastEpoch,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) long checkedOffset,
             int lastCrc,
             long oldestMs,
             int bytes,
-            int crc32c,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) boolean needsNext) {}
+            int crc32c) {}
 
     public record GroupOffset(
             String group, UUID topicId, int partition, long offset, String metadata) {}

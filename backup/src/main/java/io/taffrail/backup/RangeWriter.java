@@ -1,5 +1,6 @@
 package io.taffrail.backup;
 
+import io.taffrail.backup.LogScan.Checkpoint;
 import io.taffrail.backup.Manifest.Partition;
 import io.taffrail.backup.Manifest.Range;
 import io.taffrail.backup.api.PartitionRef;
@@ -25,9 +26,8 @@ final class RangeWriter implements LogScan.Sink {
     private long baseOffset;
     private long endOffset;
     private int lastEpoch;
-    private int lastCrc;
     private long oldestMs;
-    private long neededOffset;
+    private Checkpoint checked = Checkpoint.NONE;
 
     /**
      * @param earlier the copy that the new ranges continue
@@ -69,18 +69,16 @@ final class RangeWriter implements LogScan.Sink {
         size += bytes;
         endOffset = header.nextOffset();
         lastEpoch = header.partitionLeaderEpoch();
-        lastCrc = header.crc();
         oldestMs = header.maxTimestamp() < 0 ? oldestMs : Math.min(oldestMs, header.maxTimestamp());
     }
 
     @Override
-    public void dependOn(long offset) {
-        neededOffset = Math.max(neededOffset, offset);
+    public void dependOn(Checkpoint checkpoint) {
+        checked = checkpoint;
     }
 
     @Override
     public void clear(long newStartOffset) {
-        neededOffset = 0;
         startOffset = newStartOffset;
         size = 0;
         ranges.clear();
@@ -106,11 +104,11 @@ final class RangeWriter implements LogScan.Sink {
                         key,
                         endOffset,
                         lastEpoch,
-                        lastCrc,
+                        checked.offset(),
+                        checked.crc(),
                         oldestMs,
                         size,
-                        checksum,
-                        endOffset < neededOffset));
+                        checksum));
         size = 0;
         onChange.accept(Partition.endingWith(startOffset, ranges));
     }

@@ -3,11 +3,13 @@ package io.taffrail.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.backup.Manifest.Partition;
+import io.taffrail.backup.api.LogSource;
 import io.taffrail.backup.api.Logs;
 import io.taffrail.backup.api.PartitionRef;
 import io.taffrail.backup.run.Limits;
 import io.taffrail.backup.run.Run;
 import io.taffrail.backup.store.DirectoryStore;
+import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
@@ -23,89 +27,82 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A copy has one history, also if the cluster loses records while it is made. A log is written with
- * one letter for each offset's key, and a dot for a record that compaction has removed.
+ * A copy has one history, also if the cluster loses records. A log is written with one character
+ * for each offset: a letter is a key, a dot was removed by compaction, and T is a record of a
+ * transaction that + commits or - aborts.
  */
 class LogScanTest {
 
     private static final PartitionRef PARTITION = new PartitionRef(new UUID(0, 1), "table", 0);
+    private static final long PRODUCER = 7;
 
     private final Run run = Run.inRealTime(Limits.of(1, 0, 0));
     private final List<Partition> progress = new ArrayList<>();
-    private int fetches;
 
     @TempDir Path root;
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "other records in the same epoch, abcd, axyz, 0, true",
-        "the replacing record is lost in a rollback, .bca, abcd, 0, true",
-        "the replacing record is lost in an election, .bca, abcd, 1, false",
-        "the log is shorter, .bca, abc, 1, false",
-        "nothing is lost, abcd, abcd, 1, true",
+        "other records in the same epoch, abcd, axyz, 0",
+        "the replacing record is lost in a rollback, .bca, abcd, 0",
+        "the replacing record is lost in an election, .bca, abcd, 1",
+        "the log is shorter, .bca, abc, 1",
+        "a commit is lost, Tab+, Tab-, 0",
+        "an abort is lost, Tab-, Tab+, 0",
+        "nothing is lost, abcd, abcd, 1",
     })
-    void aCopyHasTheLastHistory(
-            String what, String before, String after, int epoch, boolean isRetried) {
-        Partition copy =
-                copy(
-                        Partition.EMPTY,
-                        before.length(),
-                        (_, offset, _, _) ->
-                                ++fetches <= 2
-                                        ? fetch(before, offset, 0, false)
-                                        : fetch(after, offset, epoch, isRetried && fetches == 3));
+    void aCopyHasOneHistoryWheneverTheLogChanges(
+            String what, String before, String after, int epoch) {
+        for (int request = 1; ; request++) {
+            var log = new Log(before, request, after, epoch);
 
-        assertThat(keys(copy)).isEqualTo(after);
+            Partition copy = copy(Partition.EMPTY, before.length(), log);
+
+            assertThat(keys(copy))
+                    .as("a change at request %d", request)
+                    .isEqualTo(visible(log.text));
+            if (log.requests < request) {
+                return;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"z.bca, 5, zabcd", "Tab+, 3, Tab-", "Tab-, 3, Tab+", "abc, 3, abcd"})
+    void aContinuedCopyHasTheLastHistory(String before, long endOffset, String after) {
+        progress.add(copy(Partition.EMPTY, endOffset, new Log(before)));
+
+        for (Partition earlier : List.copyOf(progress)) {
+            assertThat(keys(copy(earlier, after.length(), new Log(after))))
+                    .isEqualTo(visible(after));
+        }
     }
 
     @Test
     void aRetryDoesNotRestartACopyThatTheLogContinues() {
-        Partition copy =
-                copy(
-                        Partition.EMPTY,
-                        4,
-                        (_, offset, _, _) -> fetch("abcd", offset, 0, ++fetches == 4));
+        copy(Partition.EMPTY, 4, new Log("abcd", 5, "abcde", 0));
 
-        assertThat(keys(copy)).isEqualTo("abcd");
         assertThat(progress).extracting(Partition::endOffset).containsExactly(1L, 2L, 3L, 4L);
     }
 
-    @Test
-    void anInterruptedCopyOfCompactedBatchesIsNotContinued() {
-        Partition whole =
-                copy(Partition.EMPTY, 5, (_, offset, _, _) -> fetch("z.bca", offset, 0, false));
-
-        assertThat(keys(whole)).isEqualTo("zbca");
-        for (Partition interrupted : List.copyOf(progress)) {
-            Partition continued =
-                    copy(interrupted, 5, (_, offset, _, _) -> fetch("zabcd", offset, 0, false));
-            assertThat(keys(continued)).isEqualTo("zabcd");
-        }
-    }
-
-    private Partition copy(Partition earlier, long endOffset, LogScan.Source log) {
+    private Partition copy(Partition earlier, long endOffset, Log log) {
         var writer = new RangeWriter(repository(), "id", PARTITION, 1, earlier, progress::add);
         var result = new LogScan(log, run, PARTITION, earlier, writer).readTo(endOffset);
-        return new Partition(0, result.endOffset(), 0, 0, writer.finish(0));
+        return new Partition(
+                0,
+                result.endOffset(),
+                0,
+                result.checked().offset(),
+                result.checked().crc(),
+                writer.finish(0));
     }
 
     private Repository repository() {
         return new Repository(new DirectoryStore(root), run);
     }
 
-    /** Returns one batch. */
-    private static Logs.Fetched fetch(String log, long offset, int epoch, boolean isRetried) {
-        int at = (int) offset;
-        while (at < log.length() && log.charAt(at) == '.') {
-            at++;
-        }
-        ByteBuffer batch = ByteBuffer.allocate(0);
-        if (at < log.length()) {
-            var record = new SimpleRecord(0, new byte[] {(byte) log.charAt(at)}, new byte[1]);
-            batch = MemoryRecords.withRecords(at, Compression.NONE, 0, record).buffer();
-        }
-        int end = log.length();
-        return new Logs.Fetched(epoch, isRetried, offset > end, 0, end, end, batch, List.of());
+    private static String visible(String log) {
+        return log.replaceAll(log.contains("-") ? "[T.-]" : "[.+]", "");
     }
 
     private String keys(Partition copy) {
@@ -116,5 +113,74 @@ class LogScanTest {
                     .forEach(record -> keys.append(StandardCharsets.UTF_8.decode(record.key())));
         }
         return keys.toString();
+    }
+
+    /** Returns one batch for each fetch. Without a new epoch, a change makes a request fail. */
+    private static final class Log implements LogSource {
+        private final int changedAt;
+        private final String changed;
+        private final int changedEpoch;
+        private String text;
+        private int requests;
+
+        Log(String text) {
+            this(text, Integer.MAX_VALUE, text, 0);
+        }
+
+        Log(String text, int changedAt, String changed, int changedEpoch) {
+            this.text = text;
+            this.changedAt = changedAt;
+            this.changed = changed;
+            this.changedEpoch = changedEpoch;
+        }
+
+        @Override
+        public Logs.Fetched fetch(
+                PartitionRef partition, long offset, int lastEpoch, int bytesMax) {
+            text = ++requests < changedAt ? text : changed;
+            int end = text.length();
+            return new Logs.Fetched(
+                    requests < changedAt ? 0 : changedEpoch,
+                    requests == changedAt && changedEpoch == 0,
+                    offset > end,
+                    0,
+                    end,
+                    end,
+                    batch((int) offset),
+                    text.contains("-") ? List.of(new Aborted(PRODUCER, 0)) : List.of());
+        }
+
+        private ByteBuffer batch(int at) {
+            if (at >= text.length()) {
+                return ByteBuffer.allocate(0);
+            }
+            char key = text.charAt(at);
+            var record = new SimpleRecord(0, new byte[] {(byte) key}, new byte[1]);
+            var marker =
+                    new EndTransactionMarker(
+                            key == '+' ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0);
+            return switch (key) {
+                case '.' -> batch(at + 1);
+                case 'T' ->
+                        MemoryRecords.withTransactionalRecords(
+                                        at, Compression.NONE, PRODUCER, (short) 0, 0, 0, record)
+                                .buffer();
+                case '+', '-' ->
+                        MemoryRecords.withEndTransactionMarker(
+                                        at, 0, 0, PRODUCER, (short) 0, marker)
+                                .buffer();
+                default -> MemoryRecords.withRecords(at, Compression.NONE, 0, record).buffer();
+            };
+        }
+
+        @Override
+        public Logs.Fetched batchBefore(PartitionRef partition, long offset) {
+            return fetch(partition, offset - 1, -1, 1);
+        }
+
+        @Override
+        public long highWatermark(PartitionRef partition) {
+            return text.length();
+        }
     }
 }

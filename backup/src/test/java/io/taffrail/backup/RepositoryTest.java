@@ -50,9 +50,9 @@ class RepositoryTest {
                 0,
                 0,
                 0,
+                0,
                 bytes.length,
-                Repository.checksum(bytes, bytes.length),
-                false);
+                Repository.checksum(bytes, bytes.length));
     }
 
     private Manifest write(String id, String cluster, long startedMs, Kind kind, Range... ranges) {
@@ -151,7 +151,7 @@ class RepositoryTest {
         assertThat(read.topics().getFirst().partitions())
                 .containsExactly(
                         new Manifest.Partition(
-                                4, 9, 2, 3, List.of(new Range("o", 8, 1, 4, 5, 70, -6, false))));
+                                4, 9, 2, 0, 3, List.of(new Range("o", 8, 1, 0, 4, 5, 70, -6))));
         assertThat(read.offsets())
                 .containsExactly(new Manifest.GroupOffset("g", new UUID(0, 1), 0, 7, ""));
         assertThat(read.queues().getFirst().state()).containsExactly(0, 0, 0, 1);

@@ -33,11 +33,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Reads and restores the logs of partitions. */
-public final class Logs {
+public final class Logs implements LogSource {
 
     public static final long EARLIEST = -2;
     public static final long LATEST = -1;
 
+    private static final byte READ_UNCOMMITTED = 0;
     private static final byte READ_COMMITTED = 1;
     private static final int WAIT_MS = 500;
     private static final int TIMEOUT_MS = 30_000;
@@ -129,13 +130,27 @@ public final class Logs {
         }
     }
 
-    /**
-     * Reads up to the last stable offset.
-     *
-     * @param lastEpoch the leader epoch of the reader's last batch, or -1
-     * @param bytesMax 0 to check the position without waiting for records
-     */
+    @Override
+    public long highWatermark(PartitionRef partition) {
+        Long offset = offsets(List.of(partition), LATEST).get(partition);
+        if (offset == null) {
+            throw new Router.TopicDeleted(partition);
+        }
+        return offset;
+    }
+
+    @Override
     public Fetched fetch(PartitionRef partition, long offset, int lastEpoch, int bytesMax) {
+        return fetch(partition, offset, lastEpoch, bytesMax, READ_COMMITTED);
+    }
+
+    @Override
+    public Fetched batchBefore(PartitionRef partition, long offset) {
+        return fetch(partition, offset - 1, -1, 1, READ_UNCOMMITTED);
+    }
+
+    private Fetched fetch(
+            PartitionRef partition, long offset, int lastEpoch, int bytesMax, byte isolation) {
         return router.atLeader(
                 "read",
                 partition,
@@ -153,7 +168,7 @@ public final class Logs {
                                     .setPartitions(List.of(requested));
                     var request =
                             new FetchRequestData()
-                                    .setIsolationLevel(READ_COMMITTED)
+                                    .setIsolationLevel(isolation)
                                     .setMinBytes(1)
                                     .setMaxWaitMs(bytesMax == 0 ? 0 : WAIT_MS)
                                     .setTopics(List.of(topic));

@@ -14,7 +14,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -32,6 +34,9 @@ public final class Router {
 
     private final Connections connections;
     private final Run run;
+
+    /** The nodes whose last request failed. A frozen one costs a whole timeout each time. */
+    private final Set<NodeAddress> failed = ConcurrentHashMap.newKeySet();
 
     private volatile Map<Integer, NodeAddress> brokers = Map.of();
     private volatile MetadataImage image = MetadataImage.EMPTY;
@@ -103,10 +108,8 @@ public final class Router {
                     "The brokers of cluster %s have been replaced by those of cluster %s.",
                     image.clusterId(), exported.clusterId());
         }
-        if (exported.appliedIndex() >= image.appliedIndex()) {
-            image = exported;
-        }
-        return image;
+        image = exported;
+        return exported;
     }
 
     /** The latest known metadata. */
@@ -118,7 +121,9 @@ public final class Router {
         return next(List.copyOf(brokers.values()));
     }
 
-    private NodeAddress next(List<NodeAddress> nodes) throws IOException {
+    private NodeAddress next(List<NodeAddress> all) throws IOException {
+        List<NodeAddress> working = all.stream().filter(node -> !failed.contains(node)).toList();
+        List<NodeAddress> nodes = working.isEmpty() ? all : working;
         if (nodes.isEmpty()) {
             throw new IOException("no broker is up");
         }
@@ -187,7 +192,14 @@ public final class Router {
 
     <T extends ApiMessage> T send(NodeAddress node, ApiMessage request, int version, Class<T> type)
             throws IOException {
-        return type.cast(connections.send(node, request, (short) version));
+        try {
+            ApiMessage response = connections.send(node, request, (short) version);
+            failed.remove(node);
+            return type.cast(response);
+        } catch (IOException e) {
+            failed.add(node);
+            throw e;
+        }
     }
 
     /** Throws an {@link IOException} for a retriable error, and fails the run for any other. */

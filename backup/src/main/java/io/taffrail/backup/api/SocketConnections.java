@@ -17,6 +17,7 @@ import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.metrics.Metrics;
@@ -133,7 +134,14 @@ public final class SocketConnections implements Connections {
                         SendBuilder.buildRequestSend(
                                 new RequestHeader(header, api.requestHeaderVersion(version)),
                                 request)));
-        await(selector, id, RESPONSE_MS, () -> !selector.completedReceives().isEmpty());
+        // Any node can provide these, so a frozen one is not waited for.
+        boolean isQuick =
+                request instanceof MetadataRequestData || request instanceof ApiVersionsRequestData;
+        await(
+                selector,
+                id,
+                isQuick ? CONNECT_MS : RESPONSE_MS,
+                () -> !selector.completedReceives().isEmpty());
         NetworkReceive received = selector.completedReceives().iterator().next();
         selector.clearCompletedReceives();
         var in = new ByteBufferAccessor(received.payload());

@@ -3,9 +3,21 @@ package io.taffrail.standalone.backup;
 import static io.taffrail.standalone.SecuredNode.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.taffrail.backup.Backup;
+import io.taffrail.backup.Manifest;
+import io.taffrail.backup.Repository;
+import io.taffrail.backup.Secrets;
+import io.taffrail.backup.api.Connections;
+import io.taffrail.backup.api.SocketConnections;
+import io.taffrail.backup.run.Limits;
+import io.taffrail.backup.run.Run;
+import io.taffrail.backup.store.DirectoryStore;
+import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.standalone.SecuredNode;
 import io.taffrail.standalone.TaffrailCommand;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +33,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -347,5 +360,75 @@ class BackupTest {
 
         assertThat(site.read(ADMIN, "again")).last().asString().contains("kept");
         assertThat(site.read(ADMIN, "unpurged")).isEqualTo(orders);
+    }
+
+    @Test
+    @Order(7)
+    void aBackupReadsTheOffsetsAgainIfTheClusterReturnsToACopyMeanwhile() throws Exception {
+        site.close();
+        FileSystemUtils.copyRecursively(
+                directory.resolve("snapshot"), directory.resolve("earlier"));
+        site = new SecuredSite(directory.resolve("snapshot"), Map.of());
+        try (Admin admin = Admin.create(site.kafka(ADMIN))) {
+            admin.alterConsumerGroupOffsets("billing", Map.of(ORDERS, new OffsetAndMetadata(6)))
+                    .all()
+                    .get();
+        }
+        Run run = Run.inRealTime(Limits.of(1, 60_000, 0));
+        var repository = new Repository(new DirectoryStore(directory.resolve("meanwhile")), run);
+
+        try (var cluster =
+                new ReplacedDuring(run, "copying topics", directory.resolve("earlier"))) {
+            Manifest created =
+                    new Backup(
+                                    cluster,
+                                    repository,
+                                    Secrets.of("a key of more than sixteen characters"),
+                                    run)
+                            .create(false);
+
+            assertThat(created.offsets())
+                    .filteredOn(each -> each.group().equals("billing"))
+                    .extracting(Manifest.GroupOffset::offset)
+                    .containsExactly(2L);
+        }
+    }
+
+    /** Replaces the node when a backup reaches a phase. The new node has another port. */
+    private final class ReplacedDuring implements Connections {
+        private final Run run;
+        private final String phase;
+        private Path replacement;
+        private Connections sockets = new SocketConnections(site.kafka(ADMIN));
+
+        ReplacedDuring(Run run, String phase, Path replacement) {
+            this.run = run;
+            this.phase = phase;
+            this.replacement = replacement;
+        }
+
+        @Override
+        public List<NodeAddress> bootstrapServers() {
+            return sockets.bootstrapServers();
+        }
+
+        @Override
+        public ApiMessage send(NodeAddress node, ApiMessage request, short version)
+                throws IOException {
+            if (replacement != null && run.progress().status().phase().equals(phase)) {
+                close();
+                site.close();
+                site = assertDoesNotThrow(() -> new SecuredSite(replacement, Map.of()));
+                sockets = new SocketConnections(site.kafka(ADMIN));
+                replacement = null;
+                throw new IOException("the node was restarted");
+            }
+            return sockets.send(bootstrapServers().getFirst(), request, version);
+        }
+
+        @Override
+        public void close() {
+            sockets.close();
+        }
     }
 }

@@ -39,7 +39,7 @@ class S3BackupTest extends BackupTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     @Timeout(value = 14, unit = TimeUnit.MINUTES)
     void aBackupDuringFaultsHasEveryAcknowledgedRecord() {
         FaultRunTest.run(
