@@ -9,6 +9,16 @@ package io.taffrail.kernel.fault;
  */
 public record Rejection(ErrorCode reason, String message, long waitMs) {
 
+    /** A string of the Kafka protocol has at most 32,767 bytes, and messages quote client input. */
+    private static final int MESSAGE_CHARS_MAX = 10_000;
+
+    public Rejection {
+        if (message.length() > MESSAGE_CHARS_MAX) {
+            int kept = MESSAGE_CHARS_MAX / 2 - 1;
+            message = message.substring(0, kept) + "…" + message.substring(message.length() - kept);
+        }
+    }
+
     public Rejection(ErrorCode reason, String message) {
         this(reason, message, 0);
     }
