@@ -230,6 +230,9 @@ class LogDirectoryTest {
                     commit.request(log, loop, () -> synced.complete(null));
                 });
                 synced.join();
+                if (directory.journal().needsCheckpoint()) {
+                    await().until(() -> !directory.journal().needsCheckpoint());
+                }
             }
         }
         loop.close();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.http.route.Route;
 import io.taffrail.gateway.http.route.RouteTable;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -57,6 +59,36 @@ class IdempotencyKeyTest {
 
         var small = batch.post("repeated", "a", "Kafka-Header-Context", "x".repeat(100));
         assertThat(small.statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aTransactionIsRetriableUntilTheGatewayHasMetadata() throws Exception {
+        gateway.cluster().hide(true);
+        try {
+            var response =
+                    http.post(
+                            "/transactions",
+                            "{\"records\":[{\"topic\":\"early\",\"value\":1}]}",
+                            "Idempotency-Key",
+                            "early");
+
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(503);
+        } finally {
+            gateway.cluster().hide(false);
+        }
+    }
+
+    /** Its writes would otherwise delay the others of their transaction. */
+    @Test
+    void aDeletedTopicIsKnownToRejectWrites() {
+        TopicDirectory topics = gateway.beans(TopicDirectory.class).iterator().next();
+        var partition = new TopicPartition("deleted", 0);
+        gateway.cluster().addTopic("deleted", 1);
+        assertThat(topics.isUnwritable(partition)).isFalse();
+
+        gateway.cluster().deleteTopic("deleted").join();
+
+        assertThat(topics.isUnwritable(partition)).isTrue();
     }
 
     /** A request with records for a topic. */

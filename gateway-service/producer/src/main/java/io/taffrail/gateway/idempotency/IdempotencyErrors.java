@@ -38,8 +38,7 @@ final class IdempotencyErrors {
                         + " of at most "
                         + memory.bytesMax()
                         + " bytes; "
-                        + memory.space().remedy()
-                        + ", or add gateways");
+                        + memory.space().remedy());
     }
 
     static Rejection undecided(Rejection last) {

@@ -149,11 +149,11 @@ public final class TopicDirectory {
         return rules(topic).isCompacted();
     }
 
-    /** Whether the partition is known to reject writes with {@code acks=all}. */
+    /** Whether the partition is missing, or known to reject writes with {@code acks=all}. */
     public boolean isUnwritable(TopicPartition id) {
         PartitionImage partition = image().partition(id.topic(), id.partition());
-        return partition != null
-                && (!partition.hasLeader()
+        return partition == null
+                || (!partition.hasLeader()
                         || partition.isr().size()
                                 < partition.effectiveMinIsr(rules(id.topic()).minInSyncReplicas()));
     }

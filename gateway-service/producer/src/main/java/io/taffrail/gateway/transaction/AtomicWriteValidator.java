@@ -131,6 +131,9 @@ public final class AtomicWriteValidator {
     }
 
     private @Nullable Rejection precheck(CallerAccess caller, AtomicWrite requested) {
+        if (topics.known() instanceof CallResult.Failure<MetadataImage>(Rejection loading)) {
+            return loading;
+        }
         Rejection rejection = null;
         Set<String> written = new LinkedHashSet<>();
         requested.records().forEach(record -> written.add(record.topic()));

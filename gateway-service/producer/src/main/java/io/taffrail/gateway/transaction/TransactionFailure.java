@@ -39,7 +39,7 @@ record TransactionFailure(
         String detail =
                 "partition "
                         + partition
-                        + " has no leader or too few in-sync replicas: start its brokers";
+                        + " has no leader or too few in-sync replicas, or was deleted: start its brokers, and retry";
         return new TransactionFailure(
                 new Rejection(ErrorCode.LEADER_NOT_AVAILABLE, detail), partition, null);
     }

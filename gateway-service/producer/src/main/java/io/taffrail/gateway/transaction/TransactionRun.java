@@ -96,7 +96,7 @@ final class TransactionRun {
             // fails.
             var _ = ports.transactions().add(id, producer, partitions);
         }
-        write();
+        runOnLoop(this::write);
     }
 
     private void write() {
