@@ -71,6 +71,9 @@ public final class Backup {
     private final String id;
     private final List<String> warnings = Collections.synchronizedList(new ArrayList<>());
 
+    /** The warning for each topic that is left out. A later attempt may still copy it. */
+    private final Map<UUID, String> omitted = new LinkedHashMap<>();
+
     /** What the target has of each topic, from an earlier backup or this one. Guarded by this. */
     private final Map<UUID, Topic> copied = new LinkedHashMap<>();
 
@@ -255,7 +258,6 @@ public final class Backup {
     private Manifest copyWithoutRestart(MetadataImage first) {
         MetadataImage before = first;
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            warnings.clear();
             Manifest manifest = copy(before);
             MetadataImage after = router.metadata().image();
             if (!Collections.disjoint(brokerProcesses(before), brokerProcesses(after))) {
@@ -308,11 +310,7 @@ public final class Backup {
                 topics);
         image.topics().stream()
                 .filter(topic -> isRestoring(image, topic))
-                .forEach(topic ->
-                        warnings.add(
-                                "Topic "
-                                        + topic.name()
-                                        + " is not included, because it was being restored."));
+                .forEach(topic -> omit(topic, "it was being restored"));
         return new Manifest(
                 Manifest.VERSION,
                 id,
@@ -328,7 +326,10 @@ public final class Backup {
                 queueStates(queues, topics),
                 secrets.hasKey(),
                 secrets.seal(image, id, run),
-                warnings.stream().sorted().distinct().toList());
+                Stream.concat(warnings.stream(), omitted.values().stream())
+                        .sorted()
+                        .distinct()
+                        .toList());
     }
 
     private static Stream<TopicImage> copyable(MetadataImage image) {
@@ -426,13 +427,17 @@ public final class Backup {
         for (TopicImage topic : topics) {
             if (done.containsAll(PartitionRef.allOf(topic))) {
                 complete.put(topic.id(), topic);
+                omitted.remove(topic.id());
             } else {
-                warnings.add(
-                        "Topic "
-                                + topic.name()
-                                + " is not included, because it was deleted during the backup.");
+                omit(topic, "it was deleted during the backup");
             }
         }
+    }
+
+    private void omit(TopicImage topic, String reason) {
+        omitted.put(
+                topic.id(),
+                "Topic %s is not included, because %s.".formatted(topic.name(), reason));
     }
 
     private long remaining(Map<PartitionRef, Long> ends) {

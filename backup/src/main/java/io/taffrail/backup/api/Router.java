@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,8 +34,8 @@ public final class Router {
     private final Connections connections;
     private final Run run;
 
-    /** The nodes whose last request failed. A frozen one costs a whole timeout each time. */
-    private final Set<NodeAddress> failed = ConcurrentHashMap.newKeySet();
+    /** When a request to each node last failed. A frozen one costs a whole timeout each time. */
+    private final Map<NodeAddress, Long> failedMs = new ConcurrentHashMap<>();
 
     private volatile Map<Integer, NodeAddress> brokers = Map.of();
     private volatile MetadataImage image = MetadataImage.EMPTY;
@@ -122,7 +121,9 @@ public final class Router {
     }
 
     private NodeAddress next(List<NodeAddress> all) throws IOException {
-        List<NodeAddress> working = all.stream().filter(node -> !failed.contains(node)).toList();
+        failedMs.values().removeIf(atMs -> run.stopwatchMs() - atMs > run.limits().timeoutMs() / 8);
+        List<NodeAddress> working =
+                all.stream().filter(node -> !failedMs.containsKey(node)).toList();
         List<NodeAddress> nodes = working.isEmpty() ? all : working;
         if (nodes.isEmpty()) {
             throw new IOException("no broker is up");
@@ -193,11 +194,9 @@ public final class Router {
     <T extends ApiMessage> T send(NodeAddress node, ApiMessage request, int version, Class<T> type)
             throws IOException {
         try {
-            ApiMessage response = connections.send(node, request, (short) version);
-            failed.remove(node);
-            return type.cast(response);
+            return type.cast(connections.send(node, request, (short) version));
         } catch (IOException e) {
-            failed.add(node);
+            failedMs.put(node, run.stopwatchMs());
             throw e;
         }
     }
