@@ -216,7 +216,7 @@ final class TransactionRun {
         sendWithRetries(
                 () -> ports.transactions().end(id, producer, true),
                 ports.deadlineAfterMs(ports.limits().deliveryTimeoutMs()),
-                next -> end(new TransactionEnd(Result.COMMITTED, next, null)),
+                next -> end(new TransactionEnd(Result.COMMITTED, ifUsable(next), null)),
                 (why, isRepeated) -> {
                     // A lost response may have reported success.
                     boolean isKnown =
@@ -252,8 +252,17 @@ final class TransactionRun {
         sendWithRetries(
                 () -> ports.transactions().end(id, producer, false),
                 retryUntilNs,
-                next -> end(new TransactionEnd(Result.ABORTED, next, why)),
+                next -> end(new TransactionEnd(Result.ABORTED, ifUsable(next), why)),
                 (_, _) -> end(new TransactionEnd(Result.ABORTED, null, why)));
+    }
+
+    /** A marker that cannot be written blocks the id, which its initialization then reveals. */
+    private @Nullable ProducerIdentity ifUsable(ProducerIdentity next) {
+        return work.partitions().stream()
+                        .map(PartitionRecords::partition)
+                        .anyMatch(ports.isUnwritable())
+                ? null
+                : next;
     }
 
     private boolean isBlockedBy(TransactionFailure cause) {

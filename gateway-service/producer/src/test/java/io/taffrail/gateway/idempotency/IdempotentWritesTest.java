@@ -10,6 +10,7 @@ import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.link.MemoryTransactions.Committed;
+import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -382,6 +383,29 @@ class IdempotentWritesTest {
         }
         assertThat(rejection(gateways.outcome(stuck)).reason())
                 .isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE);
+    }
+
+    @Test
+    void aPartitionThatFailsBeforeItsMarkerDoesNotBlockTheNextTransaction() {
+        gateways.allowSpares();
+        Gateways.Gateway one = gateways.start(FIRST);
+        for (int i = 0; i < 20; i++) {
+            written(write(one, "before" + i, "x"));
+        }
+        gateways.network.intercept(
+                "bad",
+                () -> {
+                    gateways.unwritable.add("bad");
+                    gateways.network.block(gateways.network.lastWriter());
+                    return CompletableFuture.completedFuture(CallResult.of(new Produced(0, -1)));
+                });
+        written(gateways.outcome(writeToBad(one)));
+        String blocked = gateways.network.lastWriter();
+
+        for (int i = 0; i < 20; i++) {
+            written(write(one, "after" + i, "x"));
+            assertThat(gateways.network.lastWriter()).isNotEqualTo(blocked);
+        }
     }
 
     private CompletableFuture<CallResult<Written>> writeToBad(Gateways.Gateway gateway) {

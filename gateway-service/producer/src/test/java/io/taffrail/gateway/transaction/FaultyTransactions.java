@@ -39,6 +39,7 @@ public final class FaultyTransactions implements Transactions {
     private final Map<String, Supplier<CompletableFuture<CallResult<Produced>>>> intercepted =
             new HashMap<>();
     private final Set<String> blocked = new HashSet<>();
+    private String lastWriter = "";
 
     /**
      * @param network keeps running after the sender is killed
@@ -66,6 +67,11 @@ public final class FaultyTransactions implements Transactions {
     public void intercept(
             String topic, Supplier<CompletableFuture<CallResult<Produced>>> response) {
         intercepted.put(topic, response);
+    }
+
+    /** The transactional id of the last produce request. */
+    public String lastWriter() {
+        return lastWriter;
     }
 
     public void heal() {
@@ -114,6 +120,7 @@ public final class FaultyTransactions implements Transactions {
     @Override
     public CompletableFuture<CallResult<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
+        lastWriter = transactionalId;
         if (intercepted.containsKey(partition.topic())) {
             return intercepted.get(partition.topic()).get();
         }
