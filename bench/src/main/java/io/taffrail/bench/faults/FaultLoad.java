@@ -82,7 +82,7 @@ final class FaultLoad {
             load.stopAndCheck(outages, lastingAlerts());
             if (backups != null && load.result().isClean()) {
                 checkExits(false);
-                backups.restoreAndCheck(load.topic(), load.result());
+                load.restoreAndCheck(backups);
             }
         } catch (IOException | IllegalStateException | KafkaException e) {
             changes.abandon();

@@ -297,6 +297,13 @@ final class RecordedLoad implements AutoCloseable {
         transformers.deleteTopics();
     }
 
+    /** Clients that still ran would create their topics in the empty cluster. */
+    void restoreAndCheck(Backups backups) throws IOException, InterruptedException {
+        transformers.stopAndJoin();
+        backups.restoreAndCheck(topic, result);
+        transformers.checkRestored(result);
+    }
+
     /** Returns without waiting for the clients, since the cluster may not recover. */
     @Override
     public void close() {

@@ -196,6 +196,27 @@ final class Transformers implements AutoCloseable {
         }
     }
 
+    /** After a restore, a program may repeat inputs, but its group must not have skipped any. */
+    void checkRestored(CheckResult result) {
+        var partition = new TopicPartition(input, 0);
+        for (String output : outputs) {
+            try (var consumer =
+                    endpoints.consumer(Map.of("group.id", output, "enable.auto.commit", false))) {
+                var committed = consumer.committed(Set.of(partition)).get(partition);
+                List<String> inputs = read(input);
+                if (committed == null
+                        || committed.offset() > inputs.size()
+                        || !new HashSet<>(read(output))
+                                .containsAll(inputs.subList(0, (int) committed.offset()))) {
+                    result.add(
+                            Violation.UNSEEN,
+                            "the restored " + output + " lacks inputs before " + committed,
+                            System.nanoTime());
+                }
+            }
+        }
+    }
+
     private List<String> read(String topic) {
         var partition = new TopicPartition(topic, 0);
         try (var consumer =
@@ -215,9 +236,13 @@ final class Transformers implements AutoCloseable {
         }
     }
 
-    void deleteTopics() throws IOException, InterruptedException {
+    void stopAndJoin() throws InterruptedException {
         close();
         copiers.stopAndJoin();
+    }
+
+    void deleteTopics() throws IOException, InterruptedException {
+        stopAndJoin();
         for (String output : outputs) {
             topics.delete(output);
         }
