@@ -131,9 +131,13 @@ final class StatefulApps {
         }
     }
 
-    private boolean isCompacted(String topic) {
-        return WholeLog.read(bootstrapServers, new TopicPartition(topic, 0)).isCompacted()
-                || WholeLog.read(bootstrapServers, new TopicPartition(topic, 1)).isCompacted();
+    private boolean isCompacted(String topic) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
+            var described = admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic);
+            return described.partitions().stream()
+                    .map(each -> new TopicPartition(topic, each.partition()))
+                    .anyMatch(each -> WholeLog.read(bootstrapServers, each).isCompacted());
+        }
     }
 
     /** No number is missing, and the count started only once. */
