@@ -40,10 +40,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <spring-boot.version>4.1.0</spring-boot.version>
-    <springdoc.version>3.1.0</springdoc.version>
-    <kafka.version>4.3.1</kafka.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <springdoc.version>3.3.0</springdoc.version>
+    <kafka.version>4.4.0</kafka.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <ratis.version>3.3.0</ratis.version>
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
@@ -123,15 +123,18 @@
       <!-- Pinned ahead of Boot's bill of materials: the wire codec decides what we can speak. -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <!-- Those that kafka-clients brings; named because the gateway hashes keys with the one and unpacks HTTP bodies with the other. -->
-      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.10.2</version></dependency>
-      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.6-10</version></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.16.0</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-3</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
+      <!-- Newer than Boot's. Only an entry here overrides an imported bill of materials. -->
+      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <!-- Sends webhooks. Unlike the JDK's client, it connects only to addresses that our resolver has checked. -->
       <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${httpclient5.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore5.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${httpcore5.version}</version></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version><scope>test</scope></dependency>
       <!-- What kafka-clients checks signed tokens with (OAUTHBEARER), and does not bring. -->
-      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.6</version></dependency>
+      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.7</version></dependency>
       <!-- For the generated schemas of the records in __consumer_offsets and __transaction_state; nothing else of them is used. -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.version}</version></dependency>

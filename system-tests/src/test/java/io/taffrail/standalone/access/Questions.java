@@ -161,12 +161,13 @@ final class Questions {
     private static ApiMessage describeProducers() {
         return new DescribeProducersRequestData()
                 .setTopics(
-                        TOPICS.stream()
-                                .map(topic ->
-                                        new DescribeProducersRequestData.TopicRequest()
-                                                .setName(topic)
-                                                .setPartitionIndexes(List.of(0)))
-                                .toList());
+                        new DescribeProducersRequestData.TopicRequestCollection(
+                                TOPICS.stream()
+                                        .map(topic ->
+                                                new DescribeProducersRequestData.TopicRequest()
+                                                        .setName(topic)
+                                                        .setPartitionIndexes(List.of(0)))
+                                        .toList()));
     }
 
     private static Stream<Question> ofGroups() {

@@ -85,12 +85,13 @@ final class Requests {
     static ApiMessage describeProducers(List<String> topics) {
         return new DescribeProducersRequestData()
                 .setTopics(
-                        topics.stream()
-                                .map(topic ->
-                                        new DescribeProducersRequestData.TopicRequest()
-                                                .setName(topic)
-                                                .setPartitionIndexes(List.of(0)))
-                                .toList());
+                        new DescribeProducersRequestData.TopicRequestCollection(
+                                topics.stream()
+                                        .map(topic ->
+                                                new DescribeProducersRequestData.TopicRequest()
+                                                        .setName(topic)
+                                                        .setPartitionIndexes(List.of(0)))
+                                        .toList()));
     }
 
     static ApiMessage metadata(List<String> topics) {

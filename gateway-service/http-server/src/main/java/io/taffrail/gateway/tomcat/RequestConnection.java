@@ -4,9 +4,12 @@ import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import java.io.IOException;
+import org.apache.coyote.ActionCode;
 import org.apache.coyote.Processor;
 import org.apache.coyote.Request;
+import org.apache.coyote.UpgradeToken;
 import org.apache.coyote.http11.Http11Processor;
+import org.apache.coyote.http11.upgrade.InternalHttpUpgradeHandler;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
@@ -16,6 +19,8 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
  */
 public final class RequestConnection {
     private static final ScopedValue<SocketWrapperBase<?>> CURRENT = ScopedValue.newInstance();
+
+    private static final ScopedValue<Http11Processor> PROCESSOR = ScopedValue.newInstance();
 
     /** The HTTP/2 request of this thread. */
     static final ScopedValue<Request> STREAM = ScopedValue.newInstance();
@@ -31,7 +36,9 @@ public final class RequestConnection {
         return new Http11Processor(protocol, protocol.getAdapter()) {
             @Override
             public SocketState service(SocketWrapperBase<?> connection) throws IOException {
-                return ScopedValue.where(CURRENT, connection).call(() -> super.service(connection));
+                return ScopedValue.where(CURRENT, connection)
+                        .where(PROCESSOR, this)
+                        .call(() -> super.service(connection));
             }
         };
     }
@@ -64,6 +71,18 @@ public final class RequestConnection {
         if (request.getProtocol().startsWith("HTTP/1")) {
             response.setContentLengthLong(bytes);
         }
+    }
+
+    /**
+     * Gives the HTTP/1 connection of this thread's request to the handler when the request returns.
+     * Unlike the servlet API's upgrade, this is possible after the response headers were sent.
+     */
+    public static void takeOver(InternalHttpUpgradeHandler handler) {
+        PROCESSOR
+                .get()
+                .action(
+                        ActionCode.UPGRADE,
+                        new UpgradeToken(handler, null, null, handler.getClass().getName()));
     }
 
     /** Restores the write timeout when it is closed. */

@@ -1,7 +1,5 @@
 package io.taffrail.gateway.app.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swagger.v3.core.util.Yaml31;
 import io.swagger.v3.oas.annotations.Hidden;
 import io.taffrail.kernel.Release;
@@ -12,6 +10,8 @@ import java.util.List;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves the description of the WebSocket protocol. Frames carry the same records as HTTP bodies,
@@ -35,7 +35,7 @@ public final class AsyncApiController {
     }
 
     private static void copyReferenced(JsonNode user, JsonNode shared, ObjectNode schemas) {
-        for (String reference : user.findValuesAsText("$ref")) {
+        for (String reference : user.findValuesAsString("$ref")) {
             String name = reference.substring(reference.lastIndexOf('/') + 1);
             if (reference.startsWith("#" + SCHEMAS) && !schemas.has(name)) {
                 schemas.set(name, shared.required(name));

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 public final class RecordSchemas extends ModelResolver {
 
     public RecordSchemas() {
-        super(Json31.mapper().copy(), new Names());
+        super(Json31.mapper().rebuild().build(), new Names());
         openapi31(true);
     }
 

@@ -6,7 +6,6 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.protocol.client.NodeAddress;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
+import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequestCollection;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.DescribeProducersResponseData.PartitionResponse;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
@@ -69,7 +69,7 @@ final class WireOpenTransactions {
                         node,
                         WirePartitions.READ_LANE,
                         new DescribeProducersRequestData()
-                                .setTopics(new ArrayList<>(topics.values())),
+                                .setTopics(new TopicRequestCollection(topics.values())),
                         TIMEOUT_MS,
                         DescribeProducersResponseData.class)
                 .handle((response, failure) -> read(response, failure, partitions));

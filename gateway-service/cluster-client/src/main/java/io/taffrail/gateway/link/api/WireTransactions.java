@@ -188,7 +188,7 @@ final class WireTransactions implements Transactions {
                         .setTransactionalId(transactionalId)
                         .setGroupId(group)
                         .setMemberId(by.memberId())
-                        .setGenerationId(by.memberEpoch())
+                        .setGenerationIdOrMemberEpoch(by.memberEpoch())
                         .setProducerId(producer.id())
                         .setProducerEpoch(producer.epoch())
                         .setTopics(new ArrayList<>(topics.values()));

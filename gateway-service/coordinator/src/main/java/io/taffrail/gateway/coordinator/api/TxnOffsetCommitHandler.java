@@ -121,7 +121,7 @@ final class TxnOffsetCommitHandler implements ApiHandler {
                 request.groupId(),
                 request.memberId(),
                 request.groupInstanceId(),
-                request.generationId(),
+                request.generationIdOrMemberEpoch(),
                 NO_RETENTION,
                 ErrorCode.ILLEGAL_GENERATION,
                 offsets);

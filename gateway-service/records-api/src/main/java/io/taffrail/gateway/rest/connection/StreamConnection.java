@@ -6,7 +6,6 @@ import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.tomcat.ChunkedOutput;
 import io.taffrail.gateway.tomcat.ReleasableBuffers;
 import io.taffrail.gateway.tomcat.RequestConnection;
-import jakarta.servlet.ServletException;
 import jakarta.servlet.http.WebConnection;
 import java.io.EOFException;
 import java.io.IOException;
@@ -109,14 +108,13 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         }
         try {
             call.response().flushBuffer();
-            call.request().upgrade(StreamConnection.class).plan = new Plan(body, isChunked, slot);
         } catch (IOException e) {
             slot.close();
             throw e;
-        } catch (ServletException e) {
-            slot.close();
-            throw new IOException(e);
         }
+        var handler = new StreamConnection();
+        handler.plan = new Plan(body, isChunked, slot);
+        RequestConnection.takeOver(handler);
     }
 
     /** An HTTP/2 connection carries many responses, so it cannot be taken over. */
