@@ -65,6 +65,26 @@ class TidyTest {
                 .isEmpty();
     }
 
+    @Test
+    void tomcatsInternalClassesAreUsedInOnePackage() {
+        List<Path> others =
+                Sources.in("src/main/java").stream()
+                        .filter(file -> !file.getParent().endsWith("io/taffrail/gateway/tomcat"))
+                        .toList();
+        // A valve is Tomcat's documented extension point, and every service has this one.
+        List<Path> noValves =
+                others.stream().filter(file -> !file.endsWith("TrustedProxies.java")).toList();
+        String instead = "a class in gateway.tomcat; see docs/internals/tomcat.md";
+
+        assertThat(violations(others, Map.of(unquoted("(coyote|tomcat)"), instead))).isEmpty();
+        assertThat(violations(noValves, Map.of(unquoted("catalina"), instead))).isEmpty();
+    }
+
+    /** Matches a use of an Apache package, but not the name of a logger. */
+    private static String unquoted(String apachePackage) {
+        return "(?<![\".])org\\.apache\\." + apachePackage + "\\.";
+    }
+
     private static Map<String, String> violations(List<Path> files, Map<String, String> insteadOf) {
         Map<String, String> found = new TreeMap<>();
         for (Path file : files) {

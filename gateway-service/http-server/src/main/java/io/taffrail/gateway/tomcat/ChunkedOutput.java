@@ -7,7 +7,6 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
  * Writes a response body of unknown length, bypassing Tomcat. It is chunked (RFC 9112, section
@@ -34,7 +33,7 @@ public final class ChunkedOutput extends OutputStream {
      */
     private static final long STALL_MS = 300_000;
 
-    private final SocketWrapperBase<?> connection;
+    private final RawConnection connection;
     private final boolean isChunked;
     private final StallListener onStall;
     private final Semaphore writable = new Semaphore(0);
@@ -50,8 +49,7 @@ public final class ChunkedOutput extends OutputStream {
         void stalled() throws IOException;
     }
 
-    public ChunkedOutput(
-            SocketWrapperBase<?> connection, boolean isChunked, StallListener onStall) {
+    public ChunkedOutput(RawConnection connection, boolean isChunked, StallListener onStall) {
         this.connection = connection;
         this.isChunked = isChunked;
         this.onStall = onStall;
@@ -100,16 +98,16 @@ public final class ChunkedOutput extends OutputStream {
     }
 
     private void send() throws IOException {
-        int sent = UnbufferedSocketWrites.offer(connection, buffer, 0, size);
+        int sent = connection.offer(buffer, 0, size);
         long stalledMs = 0;
-        while (sent < size || !ReleasableBuffers.isFlushed(connection)) {
+        while (sent < size || !connection.isDrained()) {
             if (!awaitWritable()) {
                 stalledMs += RETRY_MS;
                 if (stalledMs == STALL_MS) {
                     onStall.stalled();
                 }
             }
-            int count = UnbufferedSocketWrites.offer(connection, buffer, sent, size - sent);
+            int count = connection.offer(buffer, sent, size - sent);
             sent += count;
             stalledMs = count > 0 ? 0 : stalledMs;
         }
@@ -120,7 +118,7 @@ public final class ChunkedOutput extends OutputStream {
         if (connection.isClosed()) {
             throw new ClosedChannelException();
         }
-        connection.registerWriteInterest();
+        connection.awaitWritable();
         try {
             return writable.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -133,7 +131,7 @@ public final class ChunkedOutput extends OutputStream {
     public void flush() throws IOException {
         send();
         buffer = NOTHING;
-        ReleasableBuffers.flush(connection);
+        connection.flush();
     }
 
     /** Terminates the body and closes the connection. */

@@ -15,7 +15,7 @@ import org.apache.coyote.ActionCode;
  * Tomcat discards what a handler has not read of a body. Idle or slow clients must not occupy the
  * requests in progress with that.
  */
-public final class DiscardTimeoutValve extends ValveBase {
+final class DiscardTimeoutValve extends ValveBase {
 
     private static final long TIMEOUT_MS = 5_000;
 
@@ -24,7 +24,7 @@ public final class DiscardTimeoutValve extends ValveBase {
 
     private static final Set<Thread> DISCARDING = ConcurrentHashMap.newKeySet();
 
-    public DiscardTimeoutValve() {
+    DiscardTimeoutValve() {
         super(true);
     }
 

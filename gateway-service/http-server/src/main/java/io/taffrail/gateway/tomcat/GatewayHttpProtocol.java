@@ -46,7 +46,7 @@ public final class GatewayHttpProtocol extends Http11NioProtocol {
     }
 
     /** Also serves HTTP on an HTTPS port. Needs a {@link PlaintextValve}. */
-    public void acceptPlaintext() {
+    void acceptPlaintext() {
         ((GatewayEndpoint) getEndpoint()).acceptPlaintext();
     }
 }

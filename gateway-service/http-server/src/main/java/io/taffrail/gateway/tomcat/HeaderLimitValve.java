@@ -11,13 +11,13 @@ import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.apache.tomcat.util.res.StringManager;
 
 /** Explains why Tomcat has rejected a request with oversized headers; its own page does not. */
-public final class HeaderLimitValve extends ValveBase {
+final class HeaderLimitValve extends ValveBase {
 
     private static final String TOO_LARGE =
             StringManager.getManager(AbstractHttp11Protocol.class)
                     .getString("iib.requestheadertoolarge.error");
 
-    public HeaderLimitValve() {
+    HeaderLimitValve() {
         super(true);
     }
 

@@ -7,9 +7,9 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 
 /** Lets {@link RequestConnection} see that the client has cancelled an HTTP/2 request. */
-public final class Http2ResetValve extends ValveBase {
+final class Http2ResetValve extends ValveBase {
 
-    public Http2ResetValve() {
+    Http2ResetValve() {
         super(true);
     }
 

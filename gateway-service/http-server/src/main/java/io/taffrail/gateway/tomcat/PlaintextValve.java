@@ -11,9 +11,9 @@ import org.apache.catalina.valves.ValveBase;
  * Marks a plaintext request on an HTTPS port as not secure. Tomcat decides by the port, but session
  * cookies and the DNS rebinding check depend on the connection.
  */
-public final class PlaintextValve extends ValveBase {
+final class PlaintextValve extends ValveBase {
 
-    public PlaintextValve() {
+    PlaintextValve() {
         super(true);
     }
 

@@ -1,56 +1,31 @@
 package io.taffrail.gateway.tomcat;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.SocketBufferHandler;
-import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
  * The buffers between Tomcat and a connection. Tomcat's own buffers, 16 kB per connection, are held
  * for its whole life and are most of the cost of an idle WebSocket. These are allocated on first
  * use and released when the connection is idle.
  */
-public final class ReleasableBuffers extends SocketBufferHandler {
+final class ReleasableBuffers extends SocketBufferHandler {
 
     private final SparseBuffer input;
     private final SparseBuffer output;
 
-    public ReleasableBuffers(int inputBytes, int outputBytes) {
+    ReleasableBuffers(int inputBytes, int outputBytes) {
         super(0, 0, false);
         this.input = new SparseBuffer(inputBytes);
         this.output = new SparseBuffer(outputBytes);
     }
 
-    /**
-     * Sends the pending output, blocking while the client does not read, and releases the memory.
-     */
-    public static void flush(SocketWrapperBase<?> connection) throws IOException {
-        if (!isFlushed(connection)) {
-            connection.flush(true);
-        }
-        if (connection.getSocketBufferHandler() instanceof ReleasableBuffers buffers) {
-            buffers.output.release();
-        }
-    }
-
-    /**
-     * Whether no output is pending. With TLS, the channel buffers the bytes that the kernel did not
-     * accept.
-     */
-    public static boolean isFlushed(SocketWrapperBase<?> connection) {
-        return !connection.hasDataToWrite()
-                && (!(connection.getSocket() instanceof NioChannel channel)
-                        || channel.getOutboundRemaining() == 0);
-    }
-
     /** Releases the memory for input. Called by the thread that reads. */
-    public void releaseInput() {
+    void releaseInput() {
         input.release();
     }
 
     /** Releases the memory for output. Called by the thread that writes. */
-    public void releaseOutput() {
+    void releaseOutput() {
         output.release();
     }
 

@@ -55,7 +55,7 @@ public final class RequestConnection {
         }
         try {
             // Reads into the connection's buffer, where a pipelined request stays available.
-            var _ = CURRENT.get().isReadyForRead();
+            var _ = RawConnection.hasInput(CURRENT.get());
             return false;
         } catch (IOException e) {
             return true;
@@ -77,12 +77,8 @@ public final class RequestConnection {
      * Gives the HTTP/1 connection of this thread's request to the handler when the request returns.
      * Unlike the servlet API's upgrade, this is possible after the response headers were sent.
      */
-    public static void takeOver(InternalHttpUpgradeHandler handler) {
-        PROCESSOR
-                .get()
-                .action(
-                        ActionCode.UPGRADE,
-                        new UpgradeToken(handler, null, null, handler.getClass().getName()));
+    static void upgrade(InternalHttpUpgradeHandler handler) {
+        PROCESSOR.get().action(ActionCode.UPGRADE, new UpgradeToken(handler, null, null, "raw"));
     }
 
     /** Restores the write timeout when it is closed. */

@@ -17,7 +17,7 @@ import org.apache.coyote.ActionCode;
  * room for uploads, both leave room for short requests, and all leave room for health checks and
  * metrics.
  */
-public final class RequestShareValve extends ValveBase {
+final class RequestShareValve extends ValveBase {
 
     private static final Set<String> MONITORING =
             Set.of(
@@ -49,7 +49,7 @@ public final class RequestShareValve extends ValveBase {
         }
     }
 
-    public RequestShareValve() {
+    RequestShareValve() {
         super(true);
     }
 

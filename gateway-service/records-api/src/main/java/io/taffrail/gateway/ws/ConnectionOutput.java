@@ -1,56 +1,33 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.gateway.tomcat.ReleasableBuffers;
-import io.taffrail.gateway.tomcat.UnbufferedSocketWrites;
+import io.taffrail.gateway.tomcat.RawConnection;
 import java.io.IOException;
-import org.apache.tomcat.util.net.SocketEvent;
-import org.apache.tomcat.util.net.SocketWrapperBase;
 
-/** A WebSocket's connection in Tomcat. */
-final class ConnectionOutput implements SocketOutput {
-
-    private final SocketWrapperBase<?> connection;
-    private final Runnable releaseInput;
-
-    /**
-     * @param releaseInput runs after a disconnect, when no thread is reading
-     */
-    ConnectionOutput(SocketWrapperBase<?> connection, Runnable releaseInput) {
-        this.connection = connection;
-        this.releaseInput = releaseInput;
-    }
+/** A WebSocket's connection in the HTTP server. */
+record ConnectionOutput(RawConnection connection) implements SocketOutput {
 
     @Override
     public int offer(byte[] bytes, int from, int length) throws IOException {
-        return UnbufferedSocketWrites.offer(connection, bytes, from, length);
+        return connection.offer(bytes, from, length);
     }
 
     @Override
     public boolean isDrained() {
-        return ReleasableBuffers.isFlushed(connection);
+        return connection.isDrained();
     }
 
     @Override
     public void awaitWritable() {
-        connection.registerWriteInterest();
+        connection.awaitWritable();
     }
 
     @Override
     public void resumeInput() {
-        connection.processSocket(SocketEvent.OPEN_READ, true);
+        connection.resumeInput();
     }
 
     @Override
     public void disconnect() {
         connection.close();
-        // Tomcat does not report this close to the handler. The caller may be the reading thread.
-        Thread.startVirtualThread(() -> {
-            connection.getLock().lock();
-            try {
-                releaseInput.run();
-            } finally {
-                connection.getLock().unlock();
-            }
-        });
     }
 }

@@ -15,8 +15,10 @@ import io.taffrail.gateway.rest.read.SubscribeQuery;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.SubscribeOptions;
+import io.taffrail.gateway.tomcat.RawConnection;
 import io.taffrail.kernel.fault.Rejection;
 import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
@@ -126,14 +128,9 @@ public final class SocketUpgrades implements WorkerSockets {
             throws IOException, ServletException {
         sockets.requireCapacity();
         Handshake.accept(call, subprotocol);
-        call.request()
-                .upgrade(UpgradedConnection.class)
-                .prepare(
-                        session,
-                        sockets,
-                        services.limits(),
-                        services.pipeline().bodies(),
-                        services.clock());
+        call.response().setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
+        RawConnection.takeOver(
+                connection -> UpgradedConnection.open(connection, session, sockets, services));
     }
 
     private static ProduceAcks acks(HttpCall call) {

@@ -4,25 +4,17 @@ import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.tomcat.ChunkedOutput;
-import io.taffrail.gateway.tomcat.ReleasableBuffers;
+import io.taffrail.gateway.tomcat.RawConnection;
+import io.taffrail.gateway.tomcat.RawConnection.Next;
 import io.taffrail.gateway.tomcat.RequestConnection;
-import jakarta.servlet.http.WebConnection;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.coyote.http11.upgrade.InternalHttpUpgradeHandler;
-import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
-import org.apache.tomcat.util.net.SSLSupport;
-import org.apache.tomcat.util.net.SocketBufferHandler;
-import org.apache.tomcat.util.net.SocketEvent;
-import org.apache.tomcat.util.net.SocketWrapperBase;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * The connection of a streaming response. Tomcat retains 165 kB per request until the response is
  * complete, so this class takes over the connection after the headers, as for a WebSocket.
  */
-public final class StreamConnection implements InternalHttpUpgradeHandler {
+public final class StreamConnection implements RawConnection.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
 
@@ -89,11 +81,15 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         }
     }
 
-    private record Plan(Body body, boolean isChunked, HttpStreams.Slot slot) {}
+    private final RawConnection connection;
+    private final Body body;
+    private final ChunkedOutput output;
 
-    private @Nullable SocketWrapperBase<?> connection;
-    private @Nullable Plan plan;
-    private @Nullable ChunkedOutput output;
+    private StreamConnection(RawConnection connection, Body body, boolean isChunked) {
+        this.connection = connection;
+        this.body = body;
+        this.output = new ChunkedOutput(connection, isChunked, body::stalled);
+    }
 
     /**
      * Sends the response headers, and then the body once Tomcat has released the request.
@@ -112,9 +108,11 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
             slot.close();
             throw e;
         }
-        var handler = new StreamConnection();
-        handler.plan = new Plan(body, isChunked, slot);
-        RequestConnection.takeOver(handler);
+        RawConnection.takeOver(connection -> {
+            var stream = new StreamConnection(connection, body, isChunked);
+            stream.send(slot);
+            return stream;
+        });
     }
 
     /** An HTTP/2 connection carries many responses, so it cannot be taken over. */
@@ -122,34 +120,18 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         return call.request().getProtocol().startsWith("HTTP/1.");
     }
 
-    @Override
-    public void setSocketWrapper(SocketWrapperBase<?> wrapper) {
-        this.connection = wrapper;
-    }
-
-    @Override
-    public void init(WebConnection webConnection) {
-        SocketWrapperBase<?> wrapper = connection;
-        Plan prepared = plan;
-        if (wrapper == null || prepared == null) {
-            throw new IllegalStateException("the connection was taken over before it was prepared");
-        }
-        // Tomcat does not see these writes, so it would time out a client that is reading.
-        wrapper.setWriteTimeout(-1);
-        var out = new ChunkedOutput(wrapper, prepared.isChunked(), prepared.body()::stalled);
-        output = out;
-        start(prepared.body(), out)
-                .whenCompleteAsync(
+    private void send(HttpStreams.Slot slot) {
+        start().whenCompleteAsync(
                         (_, failure) -> {
                             try {
                                 if (failure == null) {
-                                    out.close();
+                                    output.close();
                                 }
                             } catch (IOException e) {
                                 // The client has disconnected, so the failure cannot be reported.
                             } finally {
-                                wrapper.close();
-                                prepared.slot().close();
+                                connection.close();
+                                slot.close();
                             }
                         },
                         // Writing the last chunk may block, and a group member's body completes on
@@ -157,89 +139,43 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
                         Thread::startVirtualThread);
     }
 
-    private static CompletableFuture<Void> start(Body body, OutputStream out) {
+    private CompletableFuture<Void> start() {
         try {
-            return body.start(out);
+            return body.start(output);
         } catch (RuntimeException e) {
             LOG.error("a stream failed", e);
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    @Override
-    public SocketState upgradeDispatch(SocketEvent event) {
-        return switch (event) {
-            case OPEN_READ -> discardInput();
-            case OPEN_WRITE -> {
-                wakeWriter();
-                yield SocketState.UPGRADED;
-            }
-            case CONNECT_FAIL -> SocketState.UPGRADED;
-            case STOP, DISCONNECT, ERROR, TIMEOUT -> end();
-        };
-    }
-
     /**
      * Discards any input. A client that half-closes the connection may still be reading, so only a
      * write shows whether it is connected.
      */
-    private SocketState discardInput() {
-        SocketWrapperBase<?> wrapper = connection;
+    @Override
+    public Next readable() {
         try {
-            while (wrapper != null && wrapper.isReadyForRead()) {
-                SocketBufferHandler buffers = wrapper.getSocketBufferHandler();
-                buffers.configureReadBufferForRead();
-                ByteBuffer input = buffers.getReadBuffer();
-                input.position(input.limit());
+            while (connection.read() != null) {
+                // The request has no body.
             }
-            if (wrapper != null
-                    && wrapper.getSocketBufferHandler() instanceof ReleasableBuffers buffers) {
-                buffers.releaseInput();
-            }
-            return SocketState.UPGRADED;
+            return Next.READ;
         } catch (EOFException e) {
-            Plan prepared = plan;
-            if (prepared != null) {
-                prepared.body().inputEnded();
-            }
-            return SocketState.SUSPENDED;
+            body.inputEnded();
+            return Next.PAUSE;
         } catch (IOException e) {
-            return end();
+            return Next.CLOSE;
         }
     }
 
-    private void wakeWriter() {
-        if (output != null) {
-            output.wake();
-        }
-    }
-
-    private SocketState end() {
-        wakeWriter();
-        Plan prepared = plan;
-        if (prepared != null) {
-            prepared.body().stop();
-        }
-        return SocketState.CLOSED;
+    @Override
+    public Next writable() {
+        output.wake();
+        return Next.READ;
     }
 
     @Override
-    public void destroy() {
-        var _ = end();
-    }
-
-    @Override
-    public void pause() {
-        // The gateway ends all streams itself when it shuts down.
-    }
-
-    @Override
-    public void timeoutAsync(long now) {
-        // Tomcat's asynchronous I/O is not used, so nothing can time out.
-    }
-
-    @Override
-    public void setSslSupport(SSLSupport sslSupport) {
-        // The TLS session is not needed.
+    public void closed() {
+        output.wake();
+        body.stop();
     }
 }
