@@ -34,6 +34,7 @@ final class IgnoredConfigs {
             group.consumer.assignment.interval.ms INT 1000 running
             group.consumer.max.assignment.interval.ms INT 15000 start
             group.consumer.min.assignment.interval.ms INT 0 start
+            group.consumer.assignor.offload.enable BOOLEAN true start
             group.coordinator.append.linger.ms INT -1 start
             max.incremental.fetch.session.cache.slots INT 1000 start
             max.request.partition.size.limit INT 2000 start

@@ -4,6 +4,7 @@ import static io.taffrail.kernel.config.ConfigConstraint.any;
 import static io.taffrail.kernel.config.ConfigConstraint.anyOf;
 import static io.taffrail.kernel.config.ConfigConstraint.atLeast;
 import static io.taffrail.kernel.config.ConfigConstraint.oneOf;
+import static io.taffrail.kernel.config.ConfigType.BOOLEAN;
 import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.LIST;
 import static io.taffrail.kernel.config.ConfigType.LONG;
@@ -30,6 +31,9 @@ public final class ListenerConfigs {
     public static final String CONNECTIONS_MAX_REAUTH_MS = "connections.max.reauth.ms";
     public static final String FAILED_AUTHENTICATION_DELAY_MS =
             "connection.failed.authentication.delay.ms";
+    public static final String ALLOW_UNVERIFIED_AUDIENCE =
+            "sasl.oauthbearer.allow.unverified.audience";
+    public static final String ALLOW_UNVERIFIED_ISSUER = "sasl.oauthbearer.allow.unverified.issuer";
     public static final String GROUPS_CLAIM = "sasl.oauthbearer.groups.claim.name";
     public static final String JWKS_ENDPOINT_URL = "sasl.oauthbearer.jwks.endpoint.url";
     public static final String JWKS_ENDPOINT_REFRESH_MS =
@@ -294,6 +298,20 @@ public final class ListenerConfigs {
                 "",
                 any(),
                 "The required token issuer (iss).");
+        add(
+                all,
+                ALLOW_UNVERIFIED_AUDIENCE,
+                BOOLEAN,
+                "false",
+                any(),
+                "Whether tokens for any audience are accepted if none is expected. Otherwise only tokens without an audience are.");
+        add(
+                all,
+                ALLOW_UNVERIFIED_ISSUER,
+                BOOLEAN,
+                "true",
+                any(),
+                "Whether a node starts without an expected issuer, and accepts every token that the key set verifies.");
         add(
                 all,
                 "sasl.oauthbearer.clock.skew.seconds",

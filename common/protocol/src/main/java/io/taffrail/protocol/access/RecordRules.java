@@ -18,7 +18,6 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPa
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
-import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequestCollection;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.DescribeProducersResponseData.PartitionResponse;
 import org.apache.kafka.common.message.DescribeProducersResponseData.TopicResponse;
@@ -234,7 +233,7 @@ final class RecordRules {
         if (topics == null) {
             return AuthorizationResult.ALLOWED;
         }
-        request.setTopics(new TopicRequestCollection(topics.allowed()));
+        topics.removeDeniedFrom(request.topics());
         return AuthorizationResult.amended(
                 topics.hasAllowed(),
                 DescribeProducersResponseData.class,

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,12 +69,18 @@ public final class JwtValidator {
     /** Scopes grant nothing here, and Kafka's validator would reject an empty or repeated one. */
     private static final String NO_CLAIM = "taffrail:no-scope";
 
+    private static final String OTHER_AUDIENCE =
+            "its audience does not match sasl.oauthbearer.expected.audience";
+
     private static final Pattern MALFORMED_CLAIM = Pattern.compile("'(\\w+)' claim");
 
     private final DefaultJwtValidator validator;
     private final String userClaim;
     private final String groupsClaim;
     private final long skewMs;
+
+    /** Whether no audience is expected, so that a token must not be meant for another service. */
+    private final boolean rejectsAudiences;
 
     /**
      * @param expiresMs when connections and streams that use the token end
@@ -161,7 +168,25 @@ public final class JwtValidator {
         SaslConfigs.addClientSaslSupport(definitions);
         Map<String, String> given = settings.nonDefaults(listener, MECHANISM, "sasl.oauthbearer.");
         given.put(SaslConfigs.SASL_OAUTHBEARER_SCOPE_CLAIM_NAME, NO_CLAIM);
-        validator.configure(definitions.parse(given), MECHANISM, List.of());
+        Map<String, Object> parsed = definitions.parse(given);
+        // Kafka's validator would require an audience and an issuer.
+        parsed.put(ListenerConfigs.ALLOW_UNVERIFIED_AUDIENCE, true);
+        parsed.put(ListenerConfigs.ALLOW_UNVERIFIED_ISSUER, true);
+        validator.configure(parsed, MECHANISM, List.of());
+        UnaryOperator<String> setting = name -> settings.get(listener, MECHANISM, name).strip();
+        this.rejectsAudiences =
+                setting.apply(SaslConfigs.SASL_OAUTHBEARER_EXPECTED_AUDIENCE).isEmpty()
+                        && !Boolean.parseBoolean(
+                                setting.apply(ListenerConfigs.ALLOW_UNVERIFIED_AUDIENCE));
+        if (setting.apply(SaslConfigs.SASL_OAUTHBEARER_EXPECTED_ISSUER).isEmpty()) {
+            String problem =
+                    "listener %s does not check the issuer of tokens: set %s"
+                            .formatted(listener, SaslConfigs.SASL_OAUTHBEARER_EXPECTED_ISSUER);
+            if (!Boolean.parseBoolean(setting.apply(ListenerConfigs.ALLOW_UNVERIFIED_ISSUER))) {
+                throw new IllegalArgumentException(problem);
+            }
+            LOG.warn(problem);
+        }
         if (settings.get(listener, MECHANISM, ListenerConfigs.SASL_JAAS_CONFIG)
                 .contains("ssl.truststore.")) {
             LOG.warn(
@@ -204,6 +229,9 @@ public final class JwtValidator {
             byte[] payload = Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]);
             Map<String, Object> claims =
                     JsonUtil.parseJson(new String(payload, StandardCharsets.UTF_8));
+            if (rejectsAudiences && claims.get("aud") != null) {
+                throw new Invalid(OTHER_AUDIENCE, null);
+            }
             if (hidesDeniedGroups(claims, groupsClaim, users)) {
                 throw new Invalid(OMITTED_GROUPS, null);
             }
@@ -232,8 +260,7 @@ public final class JwtValidator {
             }
             var error = invalid.getErrorDetails().getFirst();
             return switch (error.getErrorCode()) {
-                case ErrorCodes.AUDIENCE_MISSING, ErrorCodes.AUDIENCE_INVALID ->
-                        "its audience does not match sasl.oauthbearer.expected.audience";
+                case ErrorCodes.AUDIENCE_MISSING, ErrorCodes.AUDIENCE_INVALID -> OTHER_AUDIENCE;
                 case ErrorCodes.ISSUER_MISSING, ErrorCodes.ISSUER_INVALID ->
                         "its issuer does not match sasl.oauthbearer.expected.issuer";
                 case ErrorCodes.EXPIRATION_MISSING, ErrorCodes.ISSUED_AT_MISSING ->

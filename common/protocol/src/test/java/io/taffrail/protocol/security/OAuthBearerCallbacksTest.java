@@ -76,6 +76,28 @@ class OAuthBearerCallbacksTest {
     }
 
     @Test
+    void withoutAnExpectedAudienceATokenForAnyServiceIsRejectedUnlessAllowed() throws Exception {
+        Map<String, String> settings = inFile();
+        JwtClaims claims = claims("alice");
+        claims.setAudience("payroll");
+
+        assertRejected(tokens(settings), signed(claims, key));
+        settings.put("sasl.oauthbearer.allow.unverified.audience", "true");
+        assertThat(send(tokens(settings), signed(claims, key))).isInstanceOf(Done.class);
+        settings.put("sasl.oauthbearer.expected.audience", "kafka");
+        assertRejected(tokens(settings), signed(claims, key));
+    }
+
+    @Test
+    void anExpectedIssuerCanBeRequired() throws Exception {
+        Map<String, String> settings = inFile();
+        settings.put("sasl.oauthbearer.allow.unverified.issuer", "false");
+
+        assertThatThrownBy(() -> tokens(settings))
+                .hasMessageContaining("set sasl.oauthbearer.expected.issuer");
+    }
+
+    @Test
     void keysAreFetchedFromAUrlAndRefreshedForAnUnknownKey() throws Exception {
         var keys = new JsonWebKeySet(key);
         HttpServer issuer = issuer(keys);
