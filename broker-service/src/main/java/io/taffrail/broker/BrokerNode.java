@@ -68,9 +68,6 @@ public final class BrokerNode implements AutoCloseable {
     private static final long HEARTBEAT_MS = 500;
     private static final long RETRY_MS = 100;
 
-    /** The first of four lanes, between the lanes to the controller and those to other brokers. */
-    private static final int FIRST_TRANSACTION_LANE = 4;
-
     private final BrokerConfig config;
     private final Clock clock;
     private final RequestObserver observer;
@@ -243,7 +240,7 @@ public final class BrokerNode implements AutoCloseable {
                             this::configs,
                             access,
                             this::compactorActivity,
-                            new TransactionPartitions(client, link::image, FIRST_TRANSACTION_LANE),
+                            new TransactionPartitions(client, link::image),
                             observer,
                             NodeMemory.OF_PROCESS.pool(NodeMemory.Use.FETCH_SESSIONS),
                             clock,

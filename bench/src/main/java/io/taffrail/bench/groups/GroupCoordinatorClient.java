@@ -1,5 +1,7 @@
 package io.taffrail.bench.groups;
 
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Finds the coordinator of each group, and looks it up again after a change. */
 final class GroupCoordinatorClient {
 
-    private static final int LANES = 4;
+    private static final int CONNECTIONS = 4;
     private static final long TIMEOUT_MS = 10_000;
     private static final long RETRY_MS = 20;
 
@@ -39,7 +41,7 @@ final class GroupCoordinatorClient {
      */
     <T extends ApiMessage> CompletableFuture<T> send(
             String group, ApiMessage request, Class<T> type, Outcome<T> outcome) {
-        int lane = Math.floorMod(group.hashCode(), LANES);
+        Lane lane = LanePurpose.COORDINATOR.lane(Math.floorMod(group.hashCode(), CONNECTIONS));
         return find(group)
                 .thenCompose(at -> client.send(at, lane, request, TIMEOUT_MS, type))
                 .handle((response, failure) -> {
@@ -80,7 +82,7 @@ final class GroupCoordinatorClient {
                         .setCoordinatorKeys(List.of(group));
         return client.send(
                         bootstrap.get(attempt % bootstrap.size()),
-                        LANES,
+                        LanePurpose.GENERAL.lane(),
                         request,
                         TIMEOUT_MS,
                         FindCoordinatorResponseData.class)

@@ -7,6 +7,7 @@ import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.protocol.client.Lane;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -41,7 +42,7 @@ public final class WireLeaderSource implements LeaderSource {
     private final NodeClient client;
     private final NodeAddress leader;
     private final SharedPool memory;
-    private final int lane;
+    private final Lane lane;
     private final int localId;
     private final LongSupplier localNodeEpoch;
     private final FollowerSession session = new FollowerSession();
@@ -54,7 +55,7 @@ public final class WireLeaderSource implements LeaderSource {
     public WireLeaderSource(
             NodeClient client,
             NodeAddress leader,
-            int lane,
+            Lane lane,
             int localId,
             LongSupplier localNodeEpoch,
             SharedPool memory) {

@@ -8,6 +8,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.api.WireIds;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.EndedTransactions;
@@ -31,11 +32,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  * The client for other brokers, used for replication and to fetch records that were lost locally.
  */
 public final class WirePeers implements PeerRecords {
-
-    private static final int LANE = 11;
-
-    /** The lane of the first partition loop; each loop has its own. */
-    private static final int FIRST_REPLICATION_LANE = 12;
 
     private static final short VERSION = 17;
     private static final int BYTES_MAX = 1024 * 1024;
@@ -77,7 +73,7 @@ public final class WirePeers implements PeerRecords {
         return new WireLeaderSource(
                 client,
                 address(leader),
-                FIRST_REPLICATION_LANE + loopIndex,
+                LanePurpose.REPLICATION.lane(loopIndex),
                 localId,
                 localNodeEpoch,
                 memory);
@@ -136,7 +132,12 @@ public final class WirePeers implements PeerRecords {
                                                 .setTopicId(WireIds.wire(id.topicId()))
                                                 .setPartitions(List.of(requested))));
         return client.sendExactly(
-                        address(peer), LANE, request, VERSION, TIMEOUT_MS, FetchResponseData.class)
+                        address(peer),
+                        LanePurpose.PEER_READ.lane(),
+                        request,
+                        VERSION,
+                        TIMEOUT_MS,
+                        FetchResponseData.class)
                 .thenApply(response -> partitionOf(brokerId, offset, response));
     }
 

@@ -14,6 +14,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import java.io.IOException;
@@ -36,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  * from the leader.
  */
 public final class WireSchemaLog implements SchemaLog {
-
-    /** Below the lanes of {@link WirePeers}. */
-    private static final int LANE = 10;
 
     private static final long TIMEOUT_MS = 2_000;
     private static final long LATEST = -1;
@@ -136,7 +134,7 @@ public final class WireSchemaLog implements SchemaLog {
                                                 .setPartitions(List.of(requested))));
         return client.send(
                         new NodeAddress(at.host(), at.port()),
-                        LANE,
+                        LanePurpose.SCHEMA_LOG.lane(),
                         request,
                         TIMEOUT_MS,
                         ListOffsetsResponseData.class)

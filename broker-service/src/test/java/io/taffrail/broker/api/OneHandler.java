@@ -4,6 +4,7 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.server.ApiHandler;
@@ -73,7 +74,8 @@ final class OneHandler implements AutoCloseable {
     <T extends ApiMessage> T askExactly(ApiMessage request, short version, Class<T> response)
             throws Exception {
         var at = new NodeAddress("127.0.0.1", server.port());
-        return client.sendExactly(at, 0, request, version, 10_000, response)
+        return client.sendExactly(
+                        at, LanePurpose.GENERAL.lane(), request, version, 10_000, response)
                 .get(10, TimeUnit.SECONDS);
     }
 

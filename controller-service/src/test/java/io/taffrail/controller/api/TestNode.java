@@ -6,6 +6,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.ThreadLoop;
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.link.ControllerLink;
@@ -75,7 +76,8 @@ public final class TestNode implements AutoCloseable {
 
     public <T extends ApiMessage> T ask(ApiMessage request, Class<T> response)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return client.send(controller, 2, request, 20_000, response).get(20, TimeUnit.SECONDS);
+        return client.send(controller, LanePurpose.SLOW_CONTROL.lane(), request, 20_000, response)
+                .get(20, TimeUnit.SECONDS);
     }
 
     public CreateTopicsResponseData createTopic(String name, int partitions, int replicas)

@@ -12,6 +12,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Sleeper;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.simulation.cluster.ClusterChecker;
@@ -116,7 +117,13 @@ final class Site implements AutoCloseable {
             public ApiMessage send(NodeAddress node, ApiMessage request, short version)
                     throws IOException {
                 var response =
-                        client.sendExactly(node, 0, request, version, REQUEST_MS, ApiMessage.class);
+                        client.sendExactly(
+                                node,
+                                LanePurpose.GENERAL.lane(),
+                                request,
+                                version,
+                                REQUEST_MS,
+                                ApiMessage.class);
                 sleeper.await(response, 3 * REQUEST_MS);
                 if (response.state() != Future.State.SUCCESS) {
                     throw new IOException(node + " did not respond");

@@ -69,7 +69,6 @@ public final class SimBrokerIncarnation {
     private static final Journal.Size JOURNAL = new Journal.Size(3, 16 << 10, 8 << 10);
 
     private static final int MAILBOX_LIMIT = 100_000;
-    private static final int FIRST_TRANSACTION_LANE = 4;
     private static final int OPEN_FILES_MAX = 4;
     private static final long BACKGROUND_NS_MAX = 20_000_000;
     private static final long BEAT_MS = 100;
@@ -270,7 +269,7 @@ public final class SimBrokerIncarnation {
                         this::configs,
                         () -> AccessRules.NONE,
                         () -> null,
-                        new TransactionPartitions(client, link::image, FIRST_TRANSACTION_LANE),
+                        new TransactionPartitions(client, link::image),
                         RequestObserver.NONE,
                         SharedPool.unlimited(),
                         clock,

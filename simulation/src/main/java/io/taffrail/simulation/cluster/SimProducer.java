@@ -2,6 +2,7 @@ package io.taffrail.simulation.cluster;
 
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchWriter;
@@ -118,7 +119,7 @@ final class SimProducer {
         int visibleBefore = world.checker().visible(partition).size();
         client.sendExactly(
                         world.broker(leader).address(),
-                        0,
+                        LanePurpose.GENERAL.lane(),
                         ProduceRequests.of(ClusterChecker.TOPIC, partition, bytes(batch)),
                         VERSION,
                         TIMEOUT_MS,

@@ -7,6 +7,8 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.access.ApiAuthorizer;
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.client.NodeRequest;
@@ -38,21 +40,21 @@ public final class SimTransport implements Transport {
     private static final int FOLLOWER_WAIT_MS = 500;
     private static final int FOLLOWER_BYTES_MAX = 600;
     private static final int LATE_NS_MAX = Integer.MAX_VALUE;
-    private static final int LATE_LANE = Integer.MIN_VALUE;
+    private static final Lane LATE_LANE = LanePurpose.GENERAL.lane(Integer.MAX_VALUE);
 
     private final SimNetwork network;
     private final int node;
     private final SimProcess process;
     private final SimLoop loop;
     private final Supplier<String> clientId;
-    private final Map<Lane, SimSocketPair> outgoing = new LinkedHashMap<>();
+    private final Map<Key, SimSocketPair> outgoing = new LinkedHashMap<>();
     private final Set<SimSocketPair> incoming = new LinkedHashSet<>();
     private final ApiRouter router = new ApiRouter();
     private MemoryConnection.@Nullable Server server;
     private Predicate<ApiMessage> isRepeated = _ -> false;
     private long sentNs;
 
-    private record Lane(NodeAddress address, int lane) {}
+    private record Key(NodeAddress address, Lane lane) {}
 
     /**
      * @param node its place in the network, for delays and network partitions
@@ -106,8 +108,8 @@ public final class SimTransport implements Transport {
         return send(request, request.lane());
     }
 
-    private CompletableFuture<ApiMessage> send(NodeRequest request, int lane) {
-        var key = new Lane(request.address(), lane);
+    private CompletableFuture<ApiMessage> send(NodeRequest request, Lane lane) {
+        var key = new Key(request.address(), lane);
         SimSocketPair open = outgoing.get(key);
         if (open == null || open.isClosed()) {
             SimTransport peer = network.listeners().get(request.address());

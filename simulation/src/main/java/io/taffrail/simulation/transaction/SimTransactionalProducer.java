@@ -7,6 +7,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -170,7 +171,12 @@ final class SimTransactionalProducer {
                     CallResult.failure(ErrorCode.NETWORK_EXCEPTION, "no node is known"));
         }
         return client.sendExactly(
-                        node, random.nextInt(8), request, (short) version, TIMEOUT_MS, type)
+                        node,
+                        LanePurpose.GENERAL.lane(random.nextInt(8)),
+                        request,
+                        (short) version,
+                        TIMEOUT_MS,
+                        type)
                 .handle((response, failure) -> {
                     ErrorCode error =
                             failure == null

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.standalone.Node;
@@ -108,7 +109,7 @@ class CoordinatorsTest {
         try (var client = new NodeClient(ClientConfig.named("test"))) {
             return client.send(
                             new NodeAddress("127.0.0.1", Node.shared().kafkaPort()),
-                            0,
+                            LanePurpose.GENERAL.lane(),
                             request,
                             10_000,
                             FindCoordinatorResponseData.class)

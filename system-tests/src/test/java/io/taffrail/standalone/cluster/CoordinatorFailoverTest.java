@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import java.time.Duration;
@@ -101,7 +102,7 @@ class CoordinatorFailoverTest {
         var request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of(GROUP));
         return client.send(
                         new NodeAddress("127.0.0.1", cluster.brokerPort(1)),
-                        0,
+                        LanePurpose.GENERAL.lane(),
                         request,
                         5_000,
                         FindCoordinatorResponseData.class)

@@ -2,6 +2,7 @@ package io.taffrail.standalone.cluster;
 
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.BatchHeader;
@@ -100,7 +101,7 @@ final class ShardWriter implements AutoCloseable {
         var response =
                 client.send(
                                 new NodeAddress("127.0.0.1", cluster.brokerPort(1)),
-                                0,
+                                LanePurpose.GENERAL.lane(),
                                 request,
                                 TIMEOUT_MS,
                                 MetadataResponseData.class)
@@ -135,7 +136,12 @@ final class ShardWriter implements AutoCloseable {
                         .setTimeoutMs(TIMEOUT_MS)
                         .setTopicData(topics);
         var response =
-                client.send(place.leader(), 0, request, TIMEOUT_MS, ProduceResponseData.class)
+                client.send(
+                                place.leader(),
+                                LanePurpose.GENERAL.lane(),
+                                request,
+                                TIMEOUT_MS,
+                                ProduceResponseData.class)
                         .get(10, TimeUnit.SECONDS);
         return Errors.forCode(
                 response.responses().iterator().next().partitionResponses().getFirst().errorCode());

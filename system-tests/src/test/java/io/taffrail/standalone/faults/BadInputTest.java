@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.standalone.NodeProcess;
@@ -222,7 +223,7 @@ class BadInputTest {
         var response =
                 client.sendExactly(
                                 new NodeAddress("127.0.0.1", node.kafkaPort()),
-                                0,
+                                LanePurpose.GENERAL.lane(),
                                 request,
                                 (short) 9,
                                 10_000,

@@ -18,6 +18,8 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.api.WireIds;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -42,12 +44,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /** Connects a broker's queues to other brokers and the controller. */
 public final class WireQueuePorts {
 
-    /**
-     * Below the lanes of replication and transactions. Dead letters must not delay state writes.
-     */
-    private static final int STATE_LANE = -20;
-
-    private static final int DEAD_LETTER_LANE = -21;
     private static final int TIMEOUT_MS = 3_000;
 
     private final NodeClient client;
@@ -99,7 +95,7 @@ public final class WireQueuePorts {
     }
 
     private <T extends ApiMessage> CompletableFuture<T> send(
-            int brokerId, int lane, ApiMessage request, Class<T> type) {
+            int brokerId, Lane lane, ApiMessage request, Class<T> type) {
         NodeImage node = link.image().node(brokerId);
         Endpoint at = node == null ? null : Listeners.kafkaEndpoint(node);
         return at == null
@@ -109,7 +105,11 @@ public final class WireQueuePorts {
     }
 
     private CompletableFuture<QueueStateResult> change(int brokerId, QueueStateChange change) {
-        return send(brokerId, STATE_LANE, new QueueStateRequest(change), QueueStateResponse.class)
+        return send(
+                        brokerId,
+                        LanePurpose.QUEUE_STATE.lane(),
+                        new QueueStateRequest(change),
+                        QueueStateResponse.class)
                 .thenApply(QueueStateResponse::result)
                 .exceptionally(failure ->
                         QueueStateResult.failed(
@@ -133,7 +133,7 @@ public final class WireQueuePorts {
                                                                         batch)))));
         return send(
                         topic.partitions().get(partition).leader(),
-                        DEAD_LETTER_LANE,
+                        LanePurpose.DEAD_LETTER.lane(),
                         request,
                         ProduceResponseData.class)
                 .thenApply(response -> {

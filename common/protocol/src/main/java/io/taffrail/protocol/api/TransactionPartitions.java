@@ -6,6 +6,8 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -32,27 +34,16 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
  */
 public final class TransactionPartitions {
 
-    /**
-     * A connection returns responses in order, and one may wait for the previous transaction to
-     * end.
-     */
-    private static final int LANES = 4;
-
     private static final int START_TAG = 10_000;
     private static final short VERSION = 5;
     private static final int TIMEOUT_MS = 5_000;
 
     private final NodeClient client;
     private final Supplier<MetadataImage> image;
-    private final int firstLane;
 
-    /**
-     * @param firstLane the first of four client lanes that are reserved for this class
-     */
-    public TransactionPartitions(NodeClient client, Supplier<MetadataImage> image, int firstLane) {
+    public TransactionPartitions(NodeClient client, Supplier<MetadataImage> image) {
         this.client = client;
         this.image = image;
-        this.firstLane = firstLane;
     }
 
     /**
@@ -114,7 +105,7 @@ public final class TransactionPartitions {
                             "no coordinator is available for transactional id %s"
                                     .formatted(claim.transactionalId())));
         }
-        int lane = firstLane + Math.floorMod(claim.transactionalId().hashCode(), LANES);
+        Lane lane = LanePurpose.VERIFICATION.laneOf(claim.transactionalId().hashCode());
         return client.sendExactly(
                         new NodeAddress(endpoint.host(), endpoint.port()),
                         lane,

@@ -70,10 +70,10 @@ public final class NodeClient implements AutoCloseable {
         return address -> isController.test(address) ? ofControllers : ofPeers;
     }
 
-    /** Sends on the first lane, with the configured timeout. */
+    /** Sends on the general lane, with the configured timeout. */
     public <T extends ApiMessage> CompletableFuture<T> send(
             NodeAddress address, ApiMessage request, Class<T> responseType) {
-        return send(address, 0, request, requestTimeoutMs, responseType);
+        return send(address, LanePurpose.GENERAL.lane(), request, requestTimeoutMs, responseType);
     }
 
     /**
@@ -85,7 +85,7 @@ public final class NodeClient implements AutoCloseable {
      */
     public <T extends ApiMessage> CompletableFuture<T> send(
             NodeAddress address,
-            int lane,
+            Lane lane,
             ApiMessage request,
             long timeoutMs,
             Class<T> responseType) {
@@ -95,7 +95,7 @@ public final class NodeClient implements AutoCloseable {
     /** Sends in exactly that version, and fails if the node does not support it. */
     public <T extends ApiMessage> CompletableFuture<T> sendExactly(
             NodeAddress address,
-            int lane,
+            Lane lane,
             ApiMessage request,
             short version,
             long timeoutMs,
@@ -111,7 +111,7 @@ public final class NodeClient implements AutoCloseable {
     public <T extends ApiMessage> CompletableFuture<T> sendFor(
             Requester requester,
             NodeAddress address,
-            int lane,
+            Lane lane,
             ApiMessage request,
             int version,
             long timeoutMs,
@@ -128,7 +128,7 @@ public final class NodeClient implements AutoCloseable {
 
     private <T extends ApiMessage> CompletableFuture<T> send(
             NodeAddress address,
-            int lane,
+            Lane lane,
             ApiMessage request,
             int version,
             @Nullable Requester requester,
@@ -146,7 +146,7 @@ public final class NodeClient implements AutoCloseable {
      * @return completes once the request is written, whether or not the node processes it
      */
     public CompletableFuture<Void> sendOneWay(
-            NodeAddress address, int lane, ApiMessage request, long timeoutMs) {
+            NodeAddress address, Lane lane, ApiMessage request, long timeoutMs) {
         return transport
                 .send(
                         new NodeRequest(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeRequest(
         NodeAddress address,
-        int lane,
+        Lane lane,
         ApiMessage message,
         int version,
         @Nullable Requester requester,

@@ -47,7 +47,7 @@ final class SocketTransport implements Transport {
     /** Netty would resolve names on the event loop, which also carries the heartbeats. */
     private final ExecutorService lookups;
 
-    private final ConcurrentHashMap<Lane, NodeConnection> connections = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Key, NodeConnection> connections = new ConcurrentHashMap<>();
 
     /** All open sockets. Once the group is closed, it closes any socket that is added. */
     private final ChannelGroup sockets =
@@ -55,11 +55,7 @@ final class SocketTransport implements Transport {
 
     private volatile boolean isClosed;
 
-    /**
-     * A node responds in order, so slow requests (a fetch) must not share a connection with fast
-     * ones (a produce). Each lane has its own connection.
-     */
-    private record Lane(NodeAddress address, int lane) {}
+    private record Key(NodeAddress address, Lane lane) {}
 
     SocketTransport(
             ClientConfig config,
@@ -88,7 +84,7 @@ final class SocketTransport implements Transport {
         // Requests are queued on the connection immediately, so that they keep their order while it
         // is being opened.
         connections
-                .computeIfAbsent(new Lane(request.address(), request.lane()), this::open)
+                .computeIfAbsent(new Key(request.address(), request.lane()), this::open)
                 .enqueue(
                         new PendingNodeRequest(
                                 ApiCatalog.get(request.message().apiKey()),
@@ -103,8 +99,8 @@ final class SocketTransport implements Transport {
 
     @Override
     public void disconnect(NodeAddress address) {
-        connections.forEach((lane, connection) -> {
-            if (lane.address().equals(address) && connections.remove(lane, connection)) {
+        connections.forEach((key, connection) -> {
+            if (key.address().equals(address) && connections.remove(key, connection)) {
                 connection.closeBecause("is being reconnected", null);
             }
         });
@@ -119,21 +115,21 @@ final class SocketTransport implements Transport {
         return new NodeUnavailable("node " + address + " " + CLOSED, null);
     }
 
-    private NodeConnection open(Lane lane) {
+    private NodeConnection open(Key key) {
         EventLoop loop = group.next();
-        PeerSecurity peerSecurity = security.apply(lane.address());
+        PeerSecurity peerSecurity = security.apply(key.address());
         var connection =
                 new NodeConnection(
-                        lane.address(),
+                        key.address(),
                         config,
                         clientId,
                         peerSecurity,
-                        expectedIds.apply(lane.address()),
+                        expectedIds.apply(key.address()),
                         loop,
-                        closed -> connections.remove(lane, closed));
+                        closed -> connections.remove(key, closed));
         Runnable connecting =
-                () -> resolveAndConnect(lane.address(), connection, loop, peerSecurity);
-        if (NetUtil.createByteArrayFromIpAddressString(lane.address().host()) == null) {
+                () -> resolveAndConnect(key.address(), connection, loop, peerSecurity);
+        if (NetUtil.createByteArrayFromIpAddressString(key.address().host()) == null) {
             lookups.execute(connecting);
         } else {
             connecting.run();

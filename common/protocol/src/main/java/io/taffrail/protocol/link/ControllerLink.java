@@ -5,6 +5,8 @@ import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.wire.DeclaredSettings;
@@ -21,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +99,7 @@ public final class ControllerLink implements AutoCloseable {
                         rotation,
                         followed,
                         config.retryMs(),
-                        () -> requestMetadata(Lanes.FOLLOW, -1, 0),
+                        () -> requestMetadata(LanePurpose.METADATA.lane(), -1, 0),
                         () -> phase == Phase.CLOSED)
                 .begin();
     }
@@ -195,7 +198,7 @@ public final class ControllerLink implements AutoCloseable {
         var refreshing = new CompletableFuture<Boolean>();
         loop.execute(() -> {
             int thisAttempt = attempt;
-            requestMetadata(Lanes.CONTROL, followed.knownIndex(), 0)
+            requestMetadata(LanePurpose.CONTROL.lane(), followed.knownIndex(), 0)
                     .whenComplete((response, failure) ->
                             loop.execute(() -> {
                                 boolean isRefreshed =
@@ -234,13 +237,19 @@ public final class ControllerLink implements AutoCloseable {
     /** Sends a request to the last known active controller. */
     public <T extends ApiMessage> CompletableFuture<T> send(
             ApiMessage request, long timeoutMs, Class<T> responseType) {
-        return client.send(rotation.current(), Lanes.CONTROL, request, timeoutMs, responseType);
+        return client.send(
+                rotation.current(), LanePurpose.CONTROL.lane(), request, timeoutMs, responseType);
     }
 
     /** Like {@link #send}, for requests that may take the controller a long time. */
     public <T extends ApiMessage> CompletableFuture<T> lookUp(
             ApiMessage request, long timeoutMs, Class<T> responseType) {
-        return client.send(rotation.current(), Lanes.LOOK_UP, request, timeoutMs, responseType);
+        return client.send(
+                rotation.current(),
+                LanePurpose.SLOW_CONTROL.lane(),
+                request,
+                timeoutMs,
+                responseType);
     }
 
     /** Sends on behalf of a user, in the given version or {@link NodeClient#HIGHEST_COMMON}. */
@@ -249,11 +258,18 @@ public final class ControllerLink implements AutoCloseable {
         return client.sendFor(
                 requester,
                 rotation.current(),
-                Lanes.ofUser(request),
+                laneOfUser(request),
                 request,
                 version,
                 timeoutMs,
                 type);
+    }
+
+    private static Lane laneOfUser(ApiMessage request) {
+        short key = request.apiKey();
+        boolean changesVoters =
+                key == ApiKeys.ADD_RAFT_VOTER.id || key == ApiKeys.REMOVE_RAFT_VOTER.id;
+        return changesVoters ? LanePurpose.SLOW_CONTROL.lane() : LanePurpose.USER.lane();
     }
 
     /** Like {@link #sendFor}, for a request that may have thousands of changes. */
@@ -262,7 +278,7 @@ public final class ControllerLink implements AutoCloseable {
         return client.sendFor(
                 requester,
                 rotation.current(),
-                Lanes.LARGE,
+                LanePurpose.LARGE_USER.lane(),
                 request,
                 version,
                 LARGE_TIMEOUT_MS,
@@ -301,7 +317,7 @@ public final class ControllerLink implements AutoCloseable {
      * @param waitMs how long the controller waits for new entries
      */
     private CompletableFuture<FollowMetadataResponse> requestMetadata(
-            int lane, long afterIndex, int waitMs) {
+            Lane lane, long afterIndex, int waitMs) {
         return client.send(
                 rotation.current(),
                 lane,
@@ -328,7 +344,7 @@ public final class ControllerLink implements AutoCloseable {
         }
         client.send(
                         rotation.current(),
-                        Lanes.CONTROL,
+                        LanePurpose.CONTROL.lane(),
                         request,
                         config.heartbeatMs() * rotation.heartbeatsToRegister(isServing),
                         BrokerRegistrationResponseData.class)
@@ -360,7 +376,7 @@ public final class ControllerLink implements AutoCloseable {
         } else {
             RollbackCheck.run(
                     image(),
-                    requestMetadata(Lanes.CONTROL, -1, 0),
+                    requestMetadata(LanePurpose.CONTROL.lane(), -1, 0),
                     loop,
                     () -> isAbandoned(attemptId),
                     current -> onAdmitted(attemptId, response.brokerEpoch(), current),
@@ -412,7 +428,7 @@ public final class ControllerLink implements AutoCloseable {
         boolean mayWait = !isServing || isLeaving;
         client.send(
                         rotation.current(),
-                        Lanes.HEARTBEAT,
+                        LanePurpose.HEARTBEAT.lane(),
                         request,
                         config.heartbeatMs() * rotation.heartbeatsToRespond(mayWait),
                         BrokerHeartbeatResponseData.class)
@@ -464,7 +480,7 @@ public final class ControllerLink implements AutoCloseable {
         if (isAbandoned(attemptId)) {
             return;
         }
-        requestMetadata(Lanes.FOLLOW, followed.knownIndex(), FOLLOW_WAIT_MS)
+        requestMetadata(LanePurpose.METADATA.lane(), followed.knownIndex(), FOLLOW_WAIT_MS)
                 .whenComplete((response, failure) ->
                         loop.execute(() -> onFollowed(attemptId, response, failure)));
     }

@@ -137,7 +137,12 @@ class NodeClientTest {
                     .withThrowableThat()
                     .withCauseInstanceOf(NodeUnavailable.class)
                     .withMessageContaining("because this node is shutting down");
-            assertThat(client.sendOneWay(address, 0, new ProduceRequestData(), 1_000))
+            assertThat(
+                            client.sendOneWay(
+                                    address,
+                                    LanePurpose.GENERAL.lane(),
+                                    new ProduceRequestData(),
+                                    1_000))
                     .isCompletedExceptionally();
         }
     }
@@ -215,7 +220,7 @@ class NodeClientTest {
         var waiting =
                 client.send(
                         address,
-                        0,
+                        LanePurpose.GENERAL.lane(),
                         new DescribeClusterRequestData(),
                         100,
                         DescribeClusterResponseData.class);
@@ -229,10 +234,16 @@ class NodeClientTest {
         try (WireServer server = server(produceHandler(acksSeen))) {
             var address = new NodeAddress("127.0.0.1", server.port());
             for (int i = 0; i < 3; i++) {
-                client.sendOneWay(address, 0, produce((short) 0), 10_000).get(10, TimeUnit.SECONDS);
+                client.sendOneWay(address, LanePurpose.GENERAL.lane(), produce((short) 0), 10_000)
+                        .get(10, TimeUnit.SECONDS);
             }
             var response =
-                    client.send(address, 0, produce((short) 1), 10_000, ProduceResponseData.class);
+                    client.send(
+                            address,
+                            LanePurpose.GENERAL.lane(),
+                            produce((short) 1),
+                            10_000,
+                            ProduceResponseData.class);
             assertThat(response.get(10, TimeUnit.SECONDS).throttleTimeMs()).isEqualTo(7);
             assertThat(acksSeen).containsExactly((short) 0, (short) 0, (short) 0, (short) 1);
         }
@@ -241,7 +252,8 @@ class NodeClientTest {
     @Test
     void aRequestWithoutAResponseFailsIfTheConnectionIsRejected() throws Exception {
         var address = new NodeAddress("127.0.0.1", freePort());
-        var written = client.sendOneWay(address, 0, produce((short) 0), 10_000);
+        var written =
+                client.sendOneWay(address, LanePurpose.GENERAL.lane(), produce((short) 0), 10_000);
         assertThatThrownBy(() -> written.get(10, TimeUnit.SECONDS))
                 .hasCauseInstanceOf(NodeUnavailable.class);
     }

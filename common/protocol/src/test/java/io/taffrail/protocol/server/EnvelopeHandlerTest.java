@@ -9,6 +9,7 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.client.NodeUnavailable;
@@ -82,7 +83,7 @@ class EnvelopeHandlerTest {
         return node.sendFor(
                         ALICE,
                         new NodeAddress("127.0.0.1", server.port()),
-                        0,
+                        LanePurpose.GENERAL.lane(),
                         new DescribeClusterRequestData(),
                         version,
                         10_000,

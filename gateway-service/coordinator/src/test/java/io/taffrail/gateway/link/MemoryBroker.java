@@ -74,7 +74,6 @@ import java.util.concurrent.FutureTask;
 final class MemoryBroker {
     private static final List<Path> DIRECTORIES = List.of(Path.of("/logs"));
     private static final long NEVER_MS = MemoryController.SESSION_MS;
-    private static final int FIRST_TRANSACTION_LANE = 4;
     private static final CompactionLimits COMPACTION = new CompactionLimits(1 << 16, 0.9, 1 << 16);
 
     private final int id;
@@ -152,8 +151,7 @@ final class MemoryBroker {
                                         this::configs,
                                         () -> AccessRules.NONE,
                                         () -> null,
-                                        new TransactionPartitions(
-                                                client, link::image, FIRST_TRANSACTION_LANE),
+                                        new TransactionPartitions(client, link::image),
                                         RequestObserver.NONE,
                                         SharedPool.unlimited(),
                                         clock,

@@ -6,6 +6,7 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.Lane;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.client.NodeRequest;
@@ -110,10 +111,10 @@ final class MemoryNetwork {
     private final class Client implements Transport {
         private final Supplier<String> clientId;
         private final Loop loop = loops.newLoop();
-        private final Map<Lane, Connection> lanes = new ConcurrentHashMap<>();
+        private final Map<Key, Connection> lanes = new ConcurrentHashMap<>();
         private volatile boolean isClosed;
 
-        private record Lane(MemoryConnection.Server server, int number) {}
+        private record Key(MemoryConnection.Server server, Lane lane) {}
 
         Client(Supplier<String> clientId) {
             this.clientId = clientId;
@@ -153,7 +154,7 @@ final class MemoryNetwork {
             }
             Connection connection =
                     lanes.compute(
-                            new Lane(listener.server(), request.lane()),
+                            new Key(listener.server(), request.lane()),
                             (_, open) ->
                                     open == null || open.isClosed
                                             ? new Connection(listener, loop)

@@ -13,6 +13,8 @@ import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks up a group's coordinator in the current metadata image, and sends requests to it. */
 final class CoordinatorCalls {
-
-    /** Separate from produce and fetch requests, which take longer and use lanes from 0 upwards. */
-    private static final int LANE = -1;
 
     private static final int TIMEOUT_MS = 10_000;
 
@@ -129,7 +128,8 @@ final class CoordinatorCalls {
 
     <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             String group, ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
-        return send(of(group), "group " + group, LANE, request, type, read);
+        return send(
+                of(group), "group " + group, LanePurpose.COORDINATOR.lane(), request, type, read);
     }
 
     /**
@@ -139,7 +139,7 @@ final class CoordinatorCalls {
     <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             @Nullable NodeImage gateway,
             String what,
-            int lane,
+            Lane lane,
             ApiMessage request,
             Class<R> type,
             Function<R, CallResult<T>> read) {
@@ -153,12 +153,12 @@ final class CoordinatorCalls {
 
     <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             NodeImage gateway, ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
-        return send(gateway, LANE, request, type, read);
+        return send(gateway, LanePurpose.COORDINATOR.lane(), request, type, read);
     }
 
     private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> send(
             NodeImage gateway,
-            int lane,
+            Lane lane,
             ApiMessage request,
             Class<R> type,
             Function<R, CallResult<T>> read) {

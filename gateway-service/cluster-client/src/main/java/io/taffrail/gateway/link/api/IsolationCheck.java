@@ -3,6 +3,7 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,6 @@ import org.apache.kafka.common.message.MetadataResponseData;
  */
 record IsolationCheck(NodeRequests requests, int nodeId) {
 
-    private static final int LANE = -20;
     private static final int TIMEOUT_MS = 1_500;
 
     /**
@@ -35,7 +35,7 @@ record IsolationCheck(NodeRequests requests, int nodeId) {
                 responses.add(
                         requests.send(
                                         new NodeAddress(endpoint.host(), endpoint.port()),
-                                        LANE,
+                                        LanePurpose.ISOLATION_CHECK.lane(),
                                         new MetadataRequestData().setTopics(List.of()),
                                         TIMEOUT_MS,
                                         MetadataResponseData.class)

@@ -51,8 +51,6 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
      */
     private static final int IN_FLIGHT_MAX = 20_000;
 
-    private static final int FIRST_TRANSACTION_LANE = -10;
-
     private final int nodeId;
     private final NodeClient client;
     private final NodeRequests requests;
@@ -111,8 +109,7 @@ public final class LinkedCluster implements ClusterMetadata, AuthorizedClients, 
         this.groups = new WireGroups(requests);
         this.groupDirectory = new WireGroupAdmin(requests);
         this.markers = new WireMarkers(requests);
-        this.transactionPartitions =
-                new TransactionPartitions(client, this::image, FIRST_TRANSACTION_LANE);
+        this.transactionPartitions = new TransactionPartitions(client, this::image);
         this.brokerProbe = new WireBrokerProbe(requests);
         this.history = new WireHistory(requests);
         this.transactions = new WireTransactions(requests);

@@ -3,6 +3,7 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.access.ApiAuthorizer;
+import io.taffrail.protocol.client.Lane;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.link.ControllerLink;
@@ -57,7 +58,7 @@ final class NodeRequests {
     }
 
     <T extends ApiMessage> CompletableFuture<T> send(
-            NodeAddress address, int lane, ApiMessage request, long timeoutMs, Class<T> type) {
+            NodeAddress address, Lane lane, ApiMessage request, long timeoutMs, Class<T> type) {
         return guarded(request, type, rest -> client.send(address, lane, rest, timeoutMs, type));
     }
 

@@ -6,6 +6,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.WireIds;
+import io.taffrail.protocol.client.Lane;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.wire.GatewayFetch;
 import io.taffrail.protocol.wire.QueueCommand;
@@ -61,7 +62,7 @@ record QueueAddress(String group, UUID topicId, NodeAddress leader) {
     }
 
     CompletableFuture<CallResult<ShareFetchResponseData>> send(
-            NodeRequests requests, int lane, ShareFetchRequestData request) {
+            NodeRequests requests, Lane lane, ShareFetchRequestData request) {
         long timeoutMs = (long) request.maxWaitMs() + WireQueueLeaders.TIMEOUT_MS;
         return requests.send(leader, lane, request, timeoutMs, ShareFetchResponseData.class)
                 .handle((response, failure) -> {

@@ -2,6 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Scheduler;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.wire.QueueCommand;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,7 +21,6 @@ import org.apache.kafka.common.message.ShareFetchResponseData;
  */
 final class QueueWatches {
 
-    private static final int FIRST_LANE = 3_100_000;
     private static final int WATCH_MS = 5_000;
     private static final long RETRY_MS = 100;
 
@@ -30,9 +30,7 @@ final class QueueWatches {
     private final Map<QueueId, LinkedHashSet<CompletableFuture<Boolean>>> waiters = new HashMap<>();
     private final Set<QueueAddress> watched = new HashSet<>();
 
-    /**
-     * The connections (lanes) in use, counted from {@link #FIRST_LANE}. Each watch needs its own.
-     */
+    /** The indexes of the lanes in use. Each watch needs its own. */
     private final BitSet lanes = new BitSet();
 
     QueueWatches(NodeRequests requests) {
@@ -76,7 +74,7 @@ final class QueueWatches {
     private void watch(QueueId queue, QueueAddress address, List<Integer> partitions, int lane) {
         var request =
                 address.request(partitions, 0, QueueCommand.GROUP_DEFAULT).setMaxWaitMs(WATCH_MS);
-        if (address.send(requests, FIRST_LANE + lane, request)
+        if (address.send(requests, LanePurpose.QUEUE_WATCH.lane(lane), request)
                 .join()
                 .fold(QueueWatches::hasError, _ -> true)) {
             Scheduler.SYSTEM.completeAfter(RETRY_MS, new CompletableFuture<>(), true).join();

@@ -10,6 +10,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeUnavailable;
 import io.taffrail.protocol.wire.BrokerCompaction;
@@ -41,14 +42,8 @@ import org.jspecify.annotations.Nullable;
 /** Queries a broker on a separate connection, so that a slow produce request does not delay it. */
 final class WireBrokerProbe implements BrokerProbe {
 
-    private static final int LANE = -2;
-
-    // Tracing a record sends many queries a second, and measures their timing.
-    private static final int STATUS_LANE = -3;
     private static final int TIMEOUT_MS = 3_000;
 
-    // Removing a large log must not delay the counters.
-    private static final int STRAYS_LANE = -4;
     private static final int STRAYS_TIMEOUT_MS = 25_000;
     private static final int STORAGE_TIMEOUT_MS = 10_000;
 
@@ -67,7 +62,7 @@ final class WireBrokerProbe implements BrokerProbe {
         }
         return requests.send(
                         address,
-                        LANE,
+                        LanePurpose.STATISTICS.lane(),
                         new BrokerCountersRequest(knownStamp, topic),
                         TIMEOUT_MS,
                         BrokerCountersResponse.class)
@@ -85,7 +80,7 @@ final class WireBrokerProbe implements BrokerProbe {
         }
         return requests.send(
                         address,
-                        LANE,
+                        LanePurpose.STATISTICS.lane(),
                         new BrokerStatsRequest(includesLogs),
                         TIMEOUT_MS,
                         BrokerStatsResponse.class)
@@ -103,7 +98,7 @@ final class WireBrokerProbe implements BrokerProbe {
         }
         return requests.send(
                         address,
-                        LANE,
+                        LanePurpose.STATISTICS.lane(),
                         new RejectedWritesRequest(),
                         TIMEOUT_MS,
                         RejectedWritesResponse.class)
@@ -122,7 +117,7 @@ final class WireBrokerProbe implements BrokerProbe {
         }
         return requests.send(
                         address,
-                        LANE,
+                        LanePurpose.STATISTICS.lane(),
                         new BrokerCompactionRequest(topic),
                         TIMEOUT_MS,
                         BrokerCompactionResponse.class)
@@ -142,7 +137,7 @@ final class WireBrokerProbe implements BrokerProbe {
         boolean isPoll = request.action() == StrayLogsRequest.Action.COUNT;
         return requests.send(
                         address,
-                        isPoll ? LANE : STRAYS_LANE,
+                        isPoll ? LanePurpose.STATISTICS.lane() : LanePurpose.LOG_DIRECTORIES.lane(),
                         request,
                         isPoll ? TIMEOUT_MS : STRAYS_TIMEOUT_MS,
                         StrayLogsResponse.class)
@@ -187,7 +182,7 @@ final class WireBrokerProbe implements BrokerProbe {
         }
         return requests.send(
                         address,
-                        STATUS_LANE,
+                        LanePurpose.PARTITION_STATUS.lane(),
                         new PartitionStatusRequest(partition.topic(), partition.partition()),
                         TIMEOUT_MS,
                         PartitionStatusResponse.class)
@@ -209,7 +204,7 @@ final class WireBrokerProbe implements BrokerProbe {
         }
         return requests.send(
                         address,
-                        LANE,
+                        LanePurpose.STATISTICS.lane(),
                         DescribedConfigs.request(brokerId),
                         TIMEOUT_MS,
                         DescribeConfigsResponseData.class)
@@ -227,7 +222,7 @@ final class WireBrokerProbe implements BrokerProbe {
         }
         return requests.send(
                         address,
-                        STRAYS_LANE,
+                        LanePurpose.LOG_DIRECTORIES.lane(),
                         new DescribeLogDirsRequestData().setTopics(null),
                         STORAGE_TIMEOUT_MS,
                         DescribeLogDirsResponseData.class)

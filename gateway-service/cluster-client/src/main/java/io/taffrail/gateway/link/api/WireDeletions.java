@@ -5,6 +5,7 @@ import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +58,7 @@ final class WireDeletions implements RecordDeletion {
             Map<TopicPartition, Long> firstKept) {
         return requests.send(
                         node,
-                        WirePartitions.READ_LANE,
+                        LanePurpose.READ.lane(),
                         request(partitions, firstKept),
                         TIMEOUT_MS + WirePartitions.GRACE_MS,
                         DeleteRecordsResponseData.class)

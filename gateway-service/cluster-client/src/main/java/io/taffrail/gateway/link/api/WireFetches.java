@@ -8,6 +8,8 @@ import io.taffrail.gateway.link.api.LongPolls.Poll;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.TimedExecutor;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.records.CommittedBatches;
@@ -34,18 +36,13 @@ final class WireFetches {
 
     private final NodeClient client;
     private final Leaders leaders;
-    private final int largeLane;
     private final Clock clock;
     private final TimedExecutor thread;
     private final Map<Broker, LongPolls> polls = new HashMap<>();
 
-    /**
-     * @param firstLane the first of three
-     */
-    WireFetches(NodeClient client, Leaders leaders, int firstLane, Clock clock) {
+    WireFetches(NodeClient client, Leaders leaders, Clock clock) {
         this.client = client;
         this.leaders = leaders;
-        this.largeLane = firstLane;
         this.clock = clock;
         this.thread = client.eventLoop();
     }
@@ -96,7 +93,10 @@ final class WireFetches {
                 ClientFetchSession.request(0, isolation)
                         .setMaxBytes(poll.maxBytes())
                         .setTopics(List.of(topic));
-        int lane = poll.maxBytes() > SMALL_BYTES_MAX ? largeLane : WirePartitions.READ_LANE;
+        Lane lane =
+                poll.maxBytes() > SMALL_BYTES_MAX
+                        ? LanePurpose.LARGE_READ.lane()
+                        : LanePurpose.READ.lane();
         return send(poll.leader().address(), lane, request, "the leader of " + poll.partition())
                 .thenApply(sent ->
                         sent.flatMap(response -> only(response, poll.partition(), isolation)));
@@ -114,7 +114,7 @@ final class WireFetches {
     }
 
     private CompletableFuture<CallResult<FetchResponseData>> send(
-            NodeAddress broker, int lane, FetchRequestData request, String name) {
+            NodeAddress broker, Lane lane, FetchRequestData request, String name) {
         return client.send(
                         broker,
                         lane,
@@ -176,7 +176,7 @@ final class WireFetches {
 
         @Override
         public CompletableFuture<CallResult<FetchResponseData>> send(FetchRequestData request) {
-            int lane = largeLane + 1 + broker.isolation().code();
+            Lane lane = LanePurpose.LONG_POLL.lane(broker.isolation().code());
             return onThread(
                     WireFetches.this.send(
                             broker.address(), lane, request, "the broker at " + broker.address()));

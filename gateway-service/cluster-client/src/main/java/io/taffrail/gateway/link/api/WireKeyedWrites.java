@@ -6,6 +6,7 @@ import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.wire.KeyedOutcome;
 import io.taffrail.protocol.wire.KeyedWrite;
@@ -19,11 +20,6 @@ import java.util.concurrent.CompletableFuture;
  * partitions do not wait for them.
  */
 final class WireKeyedWrites implements KeyedWrites {
-
-    /** Far from the fetch lanes, whose number grows with the subscribers. */
-    private static final int FIRST_LANE = 2_000_000;
-
-    private static final int LANES = 16;
 
     private final NodeRequests requests;
 
@@ -46,7 +42,7 @@ final class WireKeyedWrites implements KeyedWrites {
         }
         return requests.send(
                         new NodeAddress(endpoint.host(), endpoint.port()),
-                        FIRST_LANE + Math.floorMod(write.partition(), LANES),
+                        LanePurpose.KEYED_WRITE.laneOf(write.partition()),
                         new KeyedWriteRequest(write),
                         timeoutMs,
                         KeyedWriteResponse.class)

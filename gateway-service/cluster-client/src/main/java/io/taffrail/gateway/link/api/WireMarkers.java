@@ -9,6 +9,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.wire.EndOffsetsRequest;
@@ -33,7 +34,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 public final class WireMarkers implements TransactionMarkers {
 
-    private static final int FIRST_LANE = -100;
     private static final int TIMEOUT_MS = 10_000;
 
     /** Kafka's transaction versions. */
@@ -76,7 +76,7 @@ public final class WireMarkers implements TransactionMarkers {
         }
         return requests.send(
                         new NodeAddress(endpoint.host(), endpoint.port()),
-                        FIRST_LANE - slot,
+                        LanePurpose.MARKERS.lane(slot),
                         request,
                         TIMEOUT_MS,
                         type)

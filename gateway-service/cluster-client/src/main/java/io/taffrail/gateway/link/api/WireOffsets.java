@@ -6,6 +6,7 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class WireOffsets {
                 (node, request) ->
                         client.send(
                                 node,
-                                WirePartitions.READ_LANE,
+                                LanePurpose.READ.lane(),
                                 request,
                                 WirePartitions.GRACE_MS,
                                 ListOffsetsResponseData.class),

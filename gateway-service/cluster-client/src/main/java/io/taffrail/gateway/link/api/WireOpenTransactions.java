@@ -5,6 +5,7 @@ import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
 import io.taffrail.gateway.link.api.Leaders.Leader;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -67,7 +68,7 @@ final class WireOpenTransactions {
                         .add(partition.partition()));
         return requests.send(
                         node,
-                        WirePartitions.READ_LANE,
+                        LanePurpose.READ.lane(),
                         new DescribeProducersRequestData()
                                 .setTopics(new TopicRequestCollection(topics.values())),
                         TIMEOUT_MS,
@@ -124,7 +125,7 @@ final class WireOpenTransactions {
             case CallResult.Success<Leader>(Leader leader) ->
                     requests.send(
                                     leader.address(),
-                                    WirePartitions.READ_LANE,
+                                    LanePurpose.READ.lane(),
                                     marker(partition, transaction),
                                     TIMEOUT_MS,
                                     WriteTxnMarkersResponseData.class)

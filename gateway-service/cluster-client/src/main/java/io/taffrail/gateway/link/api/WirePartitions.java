@@ -13,6 +13,8 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.WireIds;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
@@ -37,17 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WirePartitions implements PartitionWriter, ConditionalWriter, PartitionReader {
 
-    private static final int PRODUCE_LANES = 4;
-    static final int READ_LANE = PRODUCE_LANES;
-
-    /**
-     * A broker rejects an acks=0 request by closing the connection, which must not fail other
-     * pending requests.
-     */
-    private static final int NO_RESPONSE_LANE = READ_LANE + 1;
-
-    private static final int FIRST_FETCH_LANE = NO_RESPONSE_LANE + 1;
-
     /** How much longer a request may take than the wait time that it specifies. */
     static final int GRACE_MS = 5_000;
 
@@ -68,7 +59,7 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
         this.manyOffsets = new WireOffsets(client, leaders);
 
         this.conditions = new WireConditions(client, leaders);
-        this.fetches = new WireFetches(client, leaders, FIRST_FETCH_LANE, clock);
+        this.fetches = new WireFetches(client, leaders, clock);
     }
 
     @Override
@@ -91,8 +82,8 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
                 WirePartitions::produced);
     }
 
-    static int produceLane(TopicPartition partition) {
-        return Math.floorMod(partition.hashCode(), PRODUCE_LANES);
+    static Lane produceLane(TopicPartition partition) {
+        return LanePurpose.PRODUCE.laneOf(partition.hashCode());
     }
 
     @Override
@@ -108,7 +99,7 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
                 .thenRequest(leader ->
                         client.sendOneWay(
                                         leader.address(),
-                                        NO_RESPONSE_LANE,
+                                        LanePurpose.ONE_WAY_PRODUCE.lane(),
                                         produceRequest(
                                                 partition,
                                                 leader,
@@ -195,7 +186,7 @@ public final class WirePartitions implements PartitionWriter, ConditionalWriter,
     private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> toLeader(
             TopicPartition partition,
             Function<Leader, ApiMessage> request,
-            int lane,
+            Lane lane,
             int timeoutMs,
             Class<R> responseType,
             BiFunction<R, TopicPartition, CallResult<T>> read) {

@@ -10,6 +10,8 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Item;
@@ -34,8 +36,6 @@ final class WireQueueLeaders implements QueueLeaders {
 
     static final int TIMEOUT_MS = 15_000;
 
-    private static final int FIRST_LANE = 3_000_000;
-    private static final int LANES = 8;
     private static final long RETRY_FOR_MS = 8_000;
     private static final Backoff BACKOFF = new Backoff(25, 500);
 
@@ -47,11 +47,8 @@ final class WireQueueLeaders implements QueueLeaders {
         this.leaders = new Leaders(requests::image);
     }
 
-    /**
-     * For requests that do not wait for records. A queue that is loading delays only its own lane.
-     */
-    static int lane(String group, UUID topicId) {
-        return FIRST_LANE + Math.floorMod(Objects.hash(group, topicId), LANES);
+    static Lane lane(String group, UUID topicId) {
+        return LanePurpose.QUEUE.laneOf(Objects.hash(group, topicId));
     }
 
     static long stopwatchMs() {

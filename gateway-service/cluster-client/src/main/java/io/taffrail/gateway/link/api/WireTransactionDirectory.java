@@ -11,6 +11,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.wire.AbortTarget;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,8 +38,6 @@ final class WireTransactionDirectory implements TransactionDirectory {
 
     /** Applies to the transactional id until its next producer sets another timeout. */
     private static final int TIMEOUT_MS = 60_000;
-
-    private static final int LANE = -1;
 
     private final NodeRequests requests;
     private final CoordinatorCalls coordinators;
@@ -231,7 +230,7 @@ final class WireTransactionDirectory implements TransactionDirectory {
         return coordinators.send(
                 coordinator(id),
                 "transactional id " + id,
-                LANE,
+                LanePurpose.TRANSACTION.laneOf(id.hashCode()),
                 target.in(
                         new InitProducerIdRequestData()
                                 .setTransactionalId(id)

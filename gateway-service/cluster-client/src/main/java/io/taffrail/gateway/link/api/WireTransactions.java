@@ -16,6 +16,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TopicCreation;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.wire.MarkersAwaited;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -52,11 +53,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 final class WireTransactions implements Transactions {
 
-    /** Far from the fetch lanes, whose number grows with the subscribers. */
-    private static final int FIRST_LANE = 1_000_000;
-
-    private static final int LANES = 8;
-    private static final int FIRST_PRODUCE_LANE = FIRST_LANE + LANES;
     private static final String STATE = CoordinatedTopics.TRANSACTION_STATE;
     private static final String OFFSETS = CoordinatedTopics.CONSUMER_OFFSETS;
 
@@ -137,7 +133,8 @@ final class WireTransactions implements Transactions {
             case CallResult.Success<Leader>(Leader leader) ->
                     requests.send(
                                     leader.address(),
-                                    lane(FIRST_PRODUCE_LANE, transactionalId),
+                                    LanePurpose.TRANSACTIONAL_PRODUCE.laneOf(
+                                            transactionalId.hashCode()),
                                     WirePartitions.produceRequest(
                                                     partition,
                                                     leader,
@@ -195,7 +192,7 @@ final class WireTransactions implements Transactions {
         return coordinators.send(
                 coordinators.of(group),
                 "group " + group,
-                lane(FIRST_LANE, transactionalId),
+                LanePurpose.TRANSACTION.laneOf(transactionalId.hashCode()),
                 request,
                 TxnOffsetCommitResponseData.class,
                 response -> committed(response, group));
@@ -259,7 +256,7 @@ final class WireTransactions implements Transactions {
         return coordinators.send(
                 gateway,
                 "transactional id " + transactionalId,
-                lane(FIRST_LANE, transactionalId),
+                LanePurpose.TRANSACTION.laneOf(transactionalId.hashCode()),
                 request,
                 type,
                 read);
@@ -270,9 +267,5 @@ final class WireTransactions implements Transactions {
         if (requests.image().topic(topic) == null && creation.isDone()) {
             creation = new TopicCreation(requests.link()).create(List.of(topic));
         }
-    }
-
-    private static int lane(int first, String transactionalId) {
-        return first + Math.floorMod(transactionalId.hashCode(), LANES);
     }
 }

@@ -13,6 +13,7 @@ import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.LanePurpose;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.server.ApiRouter;
@@ -324,7 +325,7 @@ class ClassicWireTest {
             ApiMessage request, int version, Class<T> type) {
         return client.sendExactly(
                 new NodeAddress("127.0.0.1", server.port()),
-                0,
+                LanePurpose.GENERAL.lane(),
                 request,
                 (short) version,
                 10_000,

@@ -33,7 +33,7 @@ class CoordinatorVersionsTest {
                 CoordinatorHandlers.ofTransactions(
                         null,
                         new NoShards(),
-                        new TransactionPartitions(null, image, 0),
+                        new TransactionPartitions(null, image),
                         image,
                         () -> null,
                         _ -> null,
