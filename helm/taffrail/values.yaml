@@ -107,6 +107,7 @@ backup:
   schedule: "0 * * * *"
   # s3://BUCKET/PREFIX, or file:///backups with a volume.
   target: ""
+  # A duration, or a number of backups.
   keep: 7d
   # Additional options, such as [--s3-endpoint, "https://s3.example.com"].
   options: []

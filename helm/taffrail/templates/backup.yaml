@@ -40,7 +40,7 @@ spec:
 {{- end }}
                   exec taffrail --command-config /tmp/client.properties "$@"
                 - taffrail
-              args: {{- concat (list "backup" "create" $target "--keep" $backup.keep) $backup.options | toYaml | nindent 16 }}
+              args: {{- concat (list "backup" "create" $target "--keep" (toString $backup.keep)) $backup.options | toYaml | nindent 16 }}
 {{- with $backup.secretName }}
               envFrom:
                 - secretRef: {name: {{ . | quote }}}

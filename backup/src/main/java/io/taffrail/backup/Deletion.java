@@ -4,10 +4,11 @@ import io.taffrail.backup.Repository.Entry;
 import io.taffrail.backup.Repository.Kind;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,7 +21,7 @@ public final class Deletion {
     /** A backup that has not saved its progress for this long has ended. */
     private static final long ABANDONED_MS = 24 * 3_600_000L;
 
-    private static final int LISTINGS_MAX = 20;
+    private static final int OBJECTS_AT_ONCE = 50_000;
     private static final Pattern OBJECT =
             Pattern.compile("(" + Repository.DATA + Repository.ID + "/)[^/]+");
 
@@ -28,7 +29,9 @@ public final class Deletion {
     private final Run run;
 
     /** The deleted backups, and the objects that were deleted with them. */
-    public record Result(List<String> backups, int objects, long bytes) {}
+    public record Result(List<String> backups, int objects, long bytes) {
+        public static final Result NONE = new Result(List.of(), 0, 0);
+    }
 
     public Deletion(Repository repository, Run run) {
         this.repository = repository;
@@ -49,27 +52,33 @@ public final class Deletion {
     }
 
     /**
-     * Deletes the backups of the same cluster that began more than {@code keepMs} before this one.
-     * Incomplete ones go once they are abandoned.
+     * Deletes the earlier backups of the same series that are not kept. Incomplete ones of the
+     * cluster go once they are abandoned.
+     *
+     * @param current the backup that is running or has just ended
      */
-    public Result expire(Manifest newest, long keepMs) {
-        return apply(
-                repository
-                        .list()
-                        .filter(each -> isExpired(each, newest, keepMs))
-                        .map(Entry::id)
-                        .toList(),
-                false);
-    }
-
-    private static boolean isExpired(Entry entry, Manifest newest, long keepMs) {
-        Manifest manifest = entry.manifest();
-        if (manifest == null || !manifest.clusterId().equals(newest.clusterId())) {
-            return false;
+    public Result expire(Manifest current, Keep keep) {
+        List<String> expired = new ArrayList<>();
+        int newer = 0;
+        for (var each : repository.index().headMap(current.id(), true).reversed().entrySet()) {
+            Entry entry = repository.entry(each.getKey(), each.getValue());
+            Manifest manifest = entry == null ? null : entry.manifest();
+            if (entry == null
+                    || manifest == null
+                    || !manifest.clusterId().equals(current.clusterId())) {
+                continue;
+            }
+            boolean isExpired =
+                    entry.isComplete()
+                            ? manifest.isOfSameSeries(current)
+                                    && newer++ >= keep.count()
+                                    && current.startedMs() - manifest.startedMs() > keep.ageMs()
+                            : current.startedMs() - manifest.writtenMs() > ABANDONED_MS;
+            if (isExpired) {
+                expired.add(entry.id());
+            }
         }
-        return entry.isComplete()
-                ? newest.startedMs() - manifest.startedMs() > keepMs
-                : newest.startedMs() - manifest.writtenMs() > ABANDONED_MS;
+        return apply(expired.reversed(), false);
     }
 
     private Result apply(List<String> ids, boolean isDryRun) {
@@ -79,63 +88,55 @@ public final class Deletion {
                     Stream.of(Kind.STARTED, Kind.COMPLETE, Kind.PROGRESS)
                             .forEach(kind -> repository.delete(Repository.keyOf(id, kind))));
         }
-        SortedMap<String, Long> unused = unusedObjects(isDryRun ? Set.copyOf(ids) : Set.of());
-        if (!isDryRun) {
-            run.progress().begin("deleting", unused.size());
-            run.forEach(
-                    unused.keySet(),
-                    key -> {
-                        repository.delete(key);
-                        run.progress().advance(1, 0);
-                    });
-        }
-        return new Result(
-                ids, unused.size(), unused.values().stream().mapToLong(Long::longValue).sum());
+        run.progress().begin("deleting", 0);
+        var sweep =
+                new Sweep(
+                        new NeededObjects(repository, run, isDryRun ? Set.copyOf(ids) : Set.of()),
+                        isDryRun);
+        repository.list(Repository.DATA, sweep::add);
+        sweep.deleteUnused();
+        return new Result(ids, sweep.objects, sweep.bytes);
     }
 
-    /**
-     * Objects are listed before manifests, so those of a backup that starts meanwhile are not seen.
-     */
-    private SortedMap<String, Long> unusedObjects(Set<String> ignored) {
-        SortedMap<String, Long> unused = repository.sizes(Repository.DATA);
-        unused.keySet().removeIf(key -> !OBJECT.matcher(key).matches());
-        Set<String> seen = new HashSet<>();
-        for (int i = 0; i < LISTINGS_MAX; i++) {
-            // A manifest that has vanished may have passed its objects on to a newer one.
-            boolean hasNew = false;
-            for (var backup : repository.index().entrySet()) {
-                for (Kind kind : List.of(Kind.STARTED, Kind.COMPLETE)) {
-                    String id = backup.getKey();
-                    if (backup.getValue().contains(kind)
-                            && !ignored.contains(id)
-                            && seen.add(Repository.keyOf(id, kind))) {
-                        hasNew = true;
-                        keep(id, kind, unused);
-                    }
-                }
-            }
-            if (!hasNew && i > 0) {
-                return unused;
-            }
-        }
-        throw new BackupException(
-                "New backups keep appearing in %s, so no objects were deleted. Run `taffrail backup delete` later.",
-                repository.url());
-    }
+    /** Deletes in batches, so that its memory does not depend on the number of objects. */
+    private final class Sweep {
+        private final NeededObjects needed;
+        private final boolean isDryRun;
+        private final SortedMap<String, Long> listed = new TreeMap<>();
+        private int objects;
+        private long bytes;
 
-    private void keep(String id, Kind kind, SortedMap<String, Long> unused) {
-        if (kind == Kind.STARTED) {
-            unused.keySet().removeIf(key -> key.startsWith(Repository.prefixOf(id)));
+        Sweep(NeededObjects needed, boolean isDryRun) {
+            this.needed = needed;
+            this.isDryRun = isDryRun;
         }
-        Entry entry = repository.entry(id, Set.of(kind));
-        if (entry == null) {
-            return;
+
+        void add(String key, long sizeBytes) {
+            if (OBJECT.matcher(key).matches() && !needed.mayContain(key)) {
+                listed.put(key, sizeBytes);
+            }
+            if (listed.size() == OBJECTS_AT_ONCE) {
+                deleteUnused();
+            }
         }
-        if (entry.manifest() == null) {
-            throw new BackupException(
-                    "%s. No objects were deleted, because it may need them. Delete backup %s first.",
-                    entry.problem(), id);
+
+        /**
+         * The manifests are read after the listing, so they include the backups of all its objects.
+         */
+        void deleteUnused() {
+            needed.readManifests();
+            listed.keySet().removeIf(needed::mayContain);
+            if (!isDryRun) {
+                run.forEach(
+                        listed.keySet(),
+                        key -> {
+                            repository.delete(key);
+                            run.progress().advance(1, 0);
+                        });
+            }
+            objects += listed.size();
+            bytes += listed.values().stream().mapToLong(Long::longValue).sum();
+            listed.clear();
         }
-        entry.manifest().ranges().forEach(range -> unused.remove(range.object()));
     }
 }

@@ -39,7 +39,7 @@ final class LogScan {
     private Checkpoint checked;
 
     /** The epoch of the leader that is known to have that log. */
-    private int sourceEpoch;
+    private int sourceEpoch = -1;
 
     /** Whether some of the sink's batches may be from another replica or process. */
     private boolean hasOtherSource;
@@ -83,18 +83,24 @@ final class LogScan {
         this.run = run;
         this.partition = partition;
         this.sink = sink;
+        this.beganMs = run.stopwatchMs();
         this.startOffset = earlier.startOffset();
         this.position = earlier.endOffset();
         this.lastEpoch = earlier.lastEpoch();
         this.checked = new Checkpoint(earlier.checkedOffset(), earlier.lastCrc());
     }
 
-    /** Waits for the transactions that are open before that offset. */
-    Result readTo(long highWatermark) {
+    /**
+     * Waits for the transactions that are open before the high watermark. A further call continues.
+     * The result differs from the two offsets if a deletion or compaction has overtaken the scan.
+     */
+    Result read(long logStartOffset, long highWatermark) {
         endOffset = highWatermark;
-        beganMs = run.stopwatchMs();
-        long advancedMs = beganMs;
-        verify();
+        restarts = 0;
+        long advancedMs = run.stopwatchMs();
+        if (sourceEpoch < 0) {
+            verify();
+        }
         while (true) {
             int bytesMax =
                     position < endOffset
@@ -110,8 +116,9 @@ final class LogScan {
             } else if (fetched.isMismatched() || !take(fetched)) {
                 restart(fetched);
             } else if (position >= endOffset) {
+                startOffset = Math.clamp(logStartOffset, startOffset, position);
                 return new Result(
-                        Math.max(startOffset, fetched.startOffset()),
+                        startOffset,
                         position,
                         lastEpoch,
                         checked,
@@ -125,7 +132,7 @@ final class LogScan {
             if (position != before) {
                 advancedMs = run.stopwatchMs();
             } else {
-                awaitTransaction(run.stopwatchMs() - advancedMs);
+                awaitTransaction(run, partition, position, run.stopwatchMs() - advancedMs);
             }
         }
     }
@@ -163,6 +170,7 @@ final class LogScan {
         }
         long offset = Math.max(position, checked.offset());
         Logs.Fetched last = log.batchBefore(partition, offset);
+
         if (checkpointOf(last) == null && log.highWatermark(partition) >= offset) {
             // A new leader returns no batch until it knows the end of its log.
             last = log.batchBefore(partition, offset);
@@ -238,7 +246,8 @@ final class LogScan {
         isCompacted = false;
     }
 
-    private void awaitTransaction(long waitedMs) {
+    /** Reports the wait, and fails once it is too long. */
+    static void awaitTransaction(Run run, PartitionRef partition, long position, long waitedMs) {
         if (waitedMs > run.limits().transactionTimeoutMs()) {
             throw new BackupException(
                     "A transaction at offset %d of %s has been open for more than %d s. Find it with `taffrail transaction list`, abort it, and retry.",

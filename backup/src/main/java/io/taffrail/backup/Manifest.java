@@ -2,25 +2,19 @@ package io.taffrail.backup;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The description of one backup; see docs/formats/backup.md.
  *
  * @param writtenMs when this manifest was written
+ * @param selection the options that selected its topics, or empty for all topics
+ * @param protections the security that the cluster had
  * @param topicDefaults the settings that the topics inherited
  * @param metadata the encoded metadata image, which {@link Secrets} may have encrypted
  */
@@ -31,6 +25,8 @@ public record Manifest(
         String clusterId,
         long startedMs,
         long writtenMs,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String selection,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> protections,
         Map<String, String> topicDefaults,
         List<Topic> topics,
         List<GroupOffset> offsets,
@@ -39,13 +35,7 @@ public record Manifest(
         byte[] metadata,
         List<String> warnings) {
 
-    static final int VERSION = 1;
-
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .build();
+    static final int VERSION = 2;
 
     /**
      * @param settings its overrides
@@ -58,11 +48,7 @@ public record Manifest(
             List<Partition> partitions) {
 
         public long sizeBytes() {
-            return ranges().mapToLong(Range::bytes).sum();
-        }
-
-        Stream<Range> ranges() {
-            return partitions.stream().flatMap(partition -> partition.ranges.stream());
+            return partitions.stream().mapToLong(Partition::sizeBytes).sum();
         }
     }
 
@@ -72,6 +58,9 @@ public record Manifest(
      * @param lastEpoch the leader epoch of the batch before the end offset, or -1
      * @param checkedOffset the end of the log on which the copy depends, or 0 if it is unknown
      * @param lastCrc the checksum of the batch before that offset
+     * @param compactedMs the last compaction of the log before the copy began, or 0
+     * @param indexes they list the older ranges
+     * @param ranges the newest ranges; not empty if there are indexes
      */
     public record Partition(
             long startOffset,
@@ -79,23 +68,74 @@ public record Manifest(
             int lastEpoch,
             @JsonSetter(nulls = Nulls.AS_EMPTY) long checkedOffset,
             int lastCrc,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) long compactedMs,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Index> indexes,
             List<Range> ranges) {
 
-        static final Partition EMPTY = new Partition(0, 0, -1, 0, 0, List.of());
+        static final Partition EMPTY = empty(0);
+
+        static Partition empty(long compactedMs) {
+            return new Partition(0, 0, -1, 0, 0, compactedMs, List.of(), List.of());
+        }
 
         /** The part of a log that ends with the last of these ranges. */
-        static Partition endingWith(long startOffset, List<Range> ranges) {
+        static Partition endingWith(
+                long startOffset, long compactedMs, List<Index> indexes, List<Range> ranges) {
             return ranges.isEmpty()
-                    ? EMPTY
+                    ? empty(compactedMs)
                     : new Partition(
                             startOffset,
                             ranges.getLast().endOffset,
                             ranges.getLast().lastEpoch,
                             ranges.getLast().checkedOffset,
                             ranges.getLast().lastCrc,
+                            compactedMs,
+                            List.copyOf(indexes),
                             List.copyOf(ranges));
         }
+
+        long objects() {
+            return indexes.stream().mapToLong(Index::objects).sum() + ranges.size();
+        }
+
+        long sizeBytes() {
+            return indexes.stream().mapToLong(Index::bytes).sum()
+                    + ranges.stream().mapToLong(Range::bytes).sum();
+        }
+
+        long oldestMs() {
+            return LongStream.concat(
+                            indexes.stream().mapToLong(Index::oldestMs),
+                            ranges.stream().mapToLong(Range::oldestMs))
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+        }
+
+        private long bytesBelow(String prefix) {
+            return indexes.stream()
+                            .filter(index -> index.object.startsWith(prefix))
+                            .mapToLong(Index::uploadedBytes)
+                            .sum()
+                    + ranges.stream()
+                            .filter(range -> range.object.startsWith(prefix))
+                            .mapToLong(Range::bytes)
+                            .sum();
+        }
     }
+
+    /**
+     * An object that lists consecutive ranges, and which backups share. The totals are those of its
+     * ranges after the partition's start offset.
+     *
+     * @param uploadedBytes the part of the bytes that the index's own backup uploaded
+     */
+    public record Index(
+            String object,
+            long endOffset,
+            int objects,
+            long bytes,
+            long uploadedBytes,
+            long oldestMs) {}
 
     /**
      * An object with whole batches.
@@ -123,13 +163,20 @@ public record Manifest(
 
     /** The manifest of a backup in progress. */
     static Manifest incomplete(
-            String id, String clusterId, long startedMs, long nowMs, List<Topic> topics) {
+            String id,
+            String clusterId,
+            String selection,
+            long startedMs,
+            long nowMs,
+            List<Topic> topics) {
         return new Manifest(
                 VERSION,
                 id,
                 clusterId,
                 startedMs,
                 nowMs,
+                selection,
+                List.of(),
                 Map.of(),
                 topics,
                 List.of(),
@@ -139,8 +186,13 @@ public record Manifest(
                 List.of());
     }
 
-    Stream<Range> ranges() {
-        return topics.stream().flatMap(Topic::ranges);
+    Stream<Partition> partitions() {
+        return topics.stream().flatMap(topic -> topic.partitions.stream());
+    }
+
+    /** Whether both are of the same cluster and the same selection of topics. */
+    boolean isOfSameSeries(Manifest other) {
+        return clusterId.equals(other.clusterId) && selection.equals(other.selection);
     }
 
     public long sizeBytes() {
@@ -149,37 +201,29 @@ public record Manifest(
 
     /** The bytes that no earlier backup had uploaded. */
     public long uploadedBytes() {
-        return ranges().filter(range -> range.object.startsWith(Repository.prefixOf(id)))
-                .mapToLong(Range::bytes)
-                .sum();
-    }
-
-    byte[] toBytes() {
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new GZIPOutputStream(bytes)) {
-            JSON.writeValue(out, this);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        return partitions().mapToLong(each -> each.bytesBelow(Repository.prefixOf(id))).sum();
     }
 
     /**
      * @throws IOException if the bytes are corrupt, or of a later version
      */
     static Manifest of(byte[] bytes) throws IOException {
-        // The checksum is at the end, which a parser need not reach.
-        try (var in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-            byte[] json = in.readAllBytes();
-            int version = JSON.readValue(json, Versioned.class).version;
-            if (version != VERSION) {
-                throw new IOException(
-                        "it has format version %d, but this release reads %d: upgrade Taffrail"
-                                .formatted(version, VERSION));
-            }
-            return JSON.readValue(json, Manifest.class);
-        } catch (JacksonException e) {
-            throw new IOException(e.getOriginalMessage(), e);
+        Manifest manifest;
+        try {
+            manifest = GzippedJson.read(bytes, Manifest.class);
+        } catch (IOException e) {
+            requireKnown(GzippedJson.read(bytes, Versioned.class).version);
+            throw e;
+        }
+        requireKnown(manifest.version);
+        return manifest;
+    }
+
+    private static void requireKnown(int version) throws IOException {
+        if (version < 1 || version > VERSION) {
+            throw new IOException(
+                    "it has format version %d, but this release reads 1 to %d: upgrade Taffrail"
+                            .formatted(version, VERSION));
         }
     }
 

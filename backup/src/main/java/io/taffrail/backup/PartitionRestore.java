@@ -1,7 +1,6 @@
 package io.taffrail.backup;
 
 import io.taffrail.backup.Manifest.Partition;
-import io.taffrail.backup.Manifest.Range;
 import io.taffrail.backup.api.Logs;
 import io.taffrail.backup.api.PartitionRef;
 import io.taffrail.backup.run.Run;
@@ -40,14 +39,16 @@ final class PartitionRestore {
 
     void write(Partition source) {
         nextOffset = logs.restore(target, ByteBuffer.allocate(0));
-        for (Range range : source.ranges()) {
-            if (range.endOffset() <= nextOffset) {
-                run.progress().advance(range.bytes(), 0);
-            } else {
-                write(repository.read(range));
-                run.onCopied(range.bytes(), range.bytes());
-            }
-        }
+        repository.forEachRange(
+                source,
+                range -> {
+                    if (range.endOffset() <= nextOffset) {
+                        run.progress().advance(range.bytes(), 0);
+                    } else {
+                        write(repository.read(range));
+                        run.onCopied(range.bytes(), range.bytes());
+                    }
+                });
         fillTo(source.endOffset());
         flush();
         // The offsets of internal topics have no meaning to clients.

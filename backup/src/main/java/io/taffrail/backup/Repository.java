@@ -9,20 +9,21 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,6 +45,7 @@ public final class Repository {
 
     private final ObjectStore store;
     private final Run run;
+    private volatile boolean hasFailedWrite;
 
     /** The manifests that a backup can have. */
     enum Kind {
@@ -153,7 +155,8 @@ public final class Repository {
     }
 
     /**
-     * Like {@link #find}, but the newest is not assumed if it may be that of a new, empty cluster.
+     * Like {@link #find}, but the newest is not assumed if it may be that of a new, empty cluster,
+     * or of only some topics.
      */
     public Manifest findToRestore(@Nullable String id) {
         Manifest found = find(id);
@@ -161,16 +164,16 @@ public final class Repository {
                 && list().anyMatch(each ->
                         each.isComplete()
                                 && each.manifest() != null
-                                && !each.manifest().clusterId().equals(found.clusterId()))) {
+                                && !each.manifest().isOfSameSeries(found))) {
             throw new BackupException(
-                    "%s has backups of several clusters. Specify one of those that `taffrail backup list` shows.",
+                    "%s has backups of several clusters or selections of topics. Specify one of those that `taffrail backup list` shows.",
                     url());
         }
         return found;
     }
 
     void write(Manifest manifest, Kind kind) {
-        byte[] bytes = manifest.toBytes();
+        byte[] bytes = GzippedJson.write(manifest);
         put(keyOf(manifest.id(), kind), bytes, bytes.length);
     }
 
@@ -185,56 +188,29 @@ public final class Repository {
         byte[] bytes = get(range.object());
         String problem = problem(range, bytes);
         if (problem != null) {
-            throw new BackupException(
-                    "%s in %s. Leave out its topic with --exclude, or discard the unfinished topics and restore another backup.",
-                    problem, url());
+            failRestore(problem);
         }
         return ByteBuffer.wrap(Objects.requireNonNull(bytes));
     }
 
-    private static @Nullable String problem(Range range, byte @Nullable [] bytes) {
+    /** Visits the ranges of a partition that is being restored. */
+    void forEachRange(Manifest.Partition partition, Consumer<Range> action) {
+        new Indexes(this).forEachRange(partition, action, this::failRestore);
+    }
+
+    private void failRestore(String problem) {
+        throw new BackupException(
+                "%s in %s. Leave out its topic with --exclude, or discard the unfinished topics and restore another backup.",
+                problem, url());
+    }
+
+    static @Nullable String problem(Range range, byte @Nullable [] bytes) {
         if (bytes == null) {
             return "Object " + range.object() + " is missing";
         }
         return bytes.length == range.bytes() && checksum(bytes, bytes.length) == range.crc32c()
                 ? null
                 : "Object " + range.object() + " is corrupt";
-    }
-
-    /** The objects of these topics that a listing does not show with their size. */
-    List<String> missingObjects(List<Manifest.Topic> topics) {
-        Map<String, Long> sizes = sizes(DATA);
-        List<String> missing = new ArrayList<>();
-        for (Manifest.Topic topic : topics) {
-            topic.ranges()
-                    .filter(range -> sizes.getOrDefault(range.object(), -1L) != range.bytes())
-                    .forEach(range ->
-                            missing.add("%s (topic %s)".formatted(range.object(), topic.name())));
-        }
-        return missing;
-    }
-
-    /** Reads every object of the backup, and returns one line for each problem. */
-    public List<String> verify(Manifest backup, Secrets secrets) {
-        List<String> problems = Collections.synchronizedList(new ArrayList<>());
-        if (secrets.hasKey() || !backup.encrypted()) {
-            secrets.open(backup);
-        }
-        run.progress().begin("verifying", backup.sizeBytes());
-        run.forEach(
-                backup.topics().stream()
-                        .flatMap(topic ->
-                                topic.ranges().map(range -> Map.entry(topic.name(), range)))
-                        .toList(),
-                each -> {
-                    Range range = each.getValue();
-                    String problem = problem(range, get(range.object()));
-                    if (problem != null) {
-                        problems.add(problem + " (topic " + each.getKey() + ")");
-                    }
-                    run.onCopied(range.bytes(), range.bytes());
-                });
-        return problems.stream().sorted().toList();
     }
 
     /** Checks that objects can be written, read, listed and deleted. */
@@ -252,12 +228,25 @@ public final class Repository {
     }
 
     void put(String key, byte[] bytes, int length) {
-        retry(
-                "write " + key + " to",
-                () -> {
-                    store.put(key, bytes, length);
-                    return key;
-                });
+        try {
+            retry(
+                    "write " + key + " to",
+                    () -> {
+                        store.put(key, bytes, length);
+                        return key;
+                    });
+        } catch (BackupException e) {
+            // A worker is interrupted when another one has failed.
+            if (!Thread.currentThread().isInterrupted()) {
+                hasFailedWrite = true;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether the target may be full. Stores do not agree on an error for that. */
+    boolean hasFailedWrite() {
+        return hasFailedWrite;
     }
 
     byte @Nullable [] get(String key) {
@@ -266,7 +255,40 @@ public final class Repository {
     }
 
     SortedMap<String, Long> sizes(String prefix) {
-        return retry("list", () -> store.list(prefix));
+        SortedMap<String, Long> sizes = new TreeMap<>();
+        list(prefix, sizes::put);
+        return sizes;
+    }
+
+    /** Visits the key and the size of each object, some of them twice after a failure. */
+    void list(String prefix, ObjLongConsumer<String> visitor) {
+        var highest = new AtomicReference<>("");
+        boolean isComplete = false;
+        // The time limit starts again whenever a long listing has advanced.
+        while (!isComplete) {
+            isComplete = retry("list", () -> listAfter(highest, prefix, visitor));
+        }
+    }
+
+    private boolean listAfter(
+            AtomicReference<String> highest, String prefix, ObjLongConsumer<String> visitor)
+            throws IOException {
+        String after = Objects.requireNonNull(highest.get());
+        try {
+            store.list(
+                    prefix,
+                    after,
+                    (key, bytes) -> {
+                        visitor.accept(key, bytes);
+                        highest.accumulateAndGet(key, BinaryOperator.maxBy(String::compareTo));
+                    });
+            return true;
+        } catch (IOException e) {
+            if (after.equals(highest.get())) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     void delete(String key) {

@@ -13,6 +13,7 @@ import io.taffrail.backup.api.Router;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
 import io.taffrail.kernel.config.BackupConfigs;
+import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restores a backup. Its topics reject producers until the last step. Every step can be repeated,
@@ -43,6 +45,14 @@ public final class Restore {
     private final Repository repository;
     private final Run run;
 
+    /**
+     * A topic as the cluster has it, or would have it.
+     *
+     * @param pausedUntilMs when its retention resumes, or 0 if it is not paused
+     */
+    public record TopicState(
+            String name, int partitions, int replicas, long bytes, long pausedUntilMs) {}
+
     private record Copy(Manifest.Partition source, PartitionRef target) {}
 
     public Restore(Connections connections, Repository repository, Run run) {
@@ -53,40 +63,97 @@ public final class Restore {
         this.run = run;
     }
 
-    /** Checks the backup, the key and the cluster, and changes nothing. */
-    public RestorePlan plan(Manifest backup, Secrets secrets, RestoreOptions options) {
+    /**
+     * Checks the backup, the key and the cluster, and changes nothing.
+     *
+     * @param id null for the backup of an interrupted restore, or else the newest
+     */
+    public RestorePlan plan(@Nullable String id, Secrets secrets, RestoreOptions given) {
         run.progress().begin("checking", 0);
+        Router.Metadata target = router.metadata();
+        var interrupted = InterruptedRestore.find(target.image(), given);
+        Manifest backup = id == null ? backupOf(interrupted) : repository.find(id);
+        RestoreOptions options = interrupted.complete(given, backup);
         MetadataImage source =
                 options.isWholeCluster() ? secrets.open(backup) : MetadataImage.EMPTY;
-        var plan = new RestorePlan(backup, source, options, router.metadata(), run.nowMs());
-        List<String> damaged =
-                repository.missingObjects(
-                        plan.unfinished().stream().map(RestoredTopic::source).toList());
-        if (!damaged.isEmpty()) {
+        var plan = new RestorePlan(backup, source, options, target, run.nowMs());
+        if (interrupted.backupId().isPresent()) {
+            plan.note(
+                    "This continues an interrupted restore of backup "
+                            + backup.id()
+                            + ", with its options.");
+        }
+        Inspection.Problems damaged =
+                new Inspection(repository, run)
+                        .missingObjects(
+                                plan.unfinished().stream().map(RestoredTopic::source).toList());
+        if (damaged.count() > 0) {
             throw new BackupException(
                     "Backup %s has %d missing or truncated objects. Restore another backup, or leave out their topics with --exclude.%n  %s",
                     backup.id(),
-                    damaged.size(),
-                    damaged.stream().limit(OBJECTS_LISTED_MAX).collect(Collectors.joining("\n  ")));
+                    damaged.count(),
+                    damaged.lines().stream()
+                            .limit(OBJECTS_LISTED_MAX)
+                            .collect(Collectors.joining("\n  ")));
         }
         run.forEach(plan.unfinished(), topic -> create(topic, true));
         return plan;
     }
 
-    /** Returns the time at which retention resumes. */
-    public long apply(RestorePlan plan) {
+    private Manifest backupOf(InterruptedRestore interrupted) {
+        String id = interrupted.backupId().orElse(null);
+        if (id != null
+                && !repository
+                        .index()
+                        .getOrDefault(id, Set.of())
+                        .contains(Repository.Kind.COMPLETE)) {
+            throw new BackupException(
+                    "An interrupted restore of backup %s has not finished the topics %s, but %s does not have that backup. Specify the target that has it, or %s.",
+                    id,
+                    RestorePlan.listed(interrupted.topics().keySet()),
+                    repository.url(),
+                    InterruptedRestore.remedy(interrupted.topics().keySet()));
+        }
+        return repository.findToRestore(id);
+    }
+
+    /** The plan's topics. What has been restored is read from the cluster. */
+    public List<TopicState> describe(RestorePlan plan) {
+        MetadataImage image = router.metadata().image();
+        return plan.topics().stream().map(topic -> describe(plan, topic, image)).toList();
+    }
+
+    private TopicState describe(RestorePlan plan, RestoredTopic planned, MetadataImage image) {
+        TopicImage topic = image.topic(planned.name());
+        long nowMs = run.nowMs();
+        long plannedMs = planned.isExpiring() ? nowMs + plan.options().effectivePauseMs() : 0;
+        long untilMs =
+                topic == null || Selection.isRestoring(image, topic)
+                        ? plannedMs
+                        : EffectiveConfigs.ofCluster(image)
+                                .topicLong(topic.name(), BackupConfigs.RETENTION_PAUSED_UNTIL_MS);
+        return new TopicState(
+                planned.name(),
+                topic == null ? planned.source().partitions().size() : topic.partitions().size(),
+                topic == null
+                        ? planned.replicas()
+                        : topic.partitions().getFirst().targetReplicas().size(),
+                planned.source().sizeBytes(),
+                untilMs > nowMs ? untilMs : 0);
+    }
+
+    public void apply(RestorePlan plan) {
         List<RestoredTopic> open = plan.unfinished();
         write(plan, open);
-        long untilMs = run.nowMs() + plan.options().retentionPauseMs();
+        long untilMs = run.nowMs() + plan.options().effectivePauseMs();
         run.progress().begin("opening topics", open.size());
         // Keys and schemas must be known when the first record arrives.
         open.stream()
                 .filter(topic -> StateTopics.contains(topic.name()))
-                .forEach(topic -> finish(topic, untilMs));
+                .forEach(topic -> finish(plan, topic, untilMs));
         run.forEach(
                 open.stream().filter(topic -> !StateTopics.contains(topic.name())).toList(),
-                topic -> finish(topic, untilMs));
-        return untilMs;
+                topic -> finish(plan, topic, untilMs));
     }
 
     private void write(RestorePlan plan, List<RestoredTopic> topics) {
@@ -109,6 +176,13 @@ public final class Restore {
                 throw new BackupException(
                         "A client has created or deleted topic %s. Stop the clients, delete that topic, and run the command again.",
                         topic.name());
+            }
+            var mark = RestoreMark.of(plan.backup(), topic.source().name(), plan.options());
+            if (!mark.equals(RestoreMark.read(image, topic.name()))) {
+                administration.configure(
+                        ConfigResource.topic(topic.name()),
+                        Map.of(BackupConfigs.RESTORED_FROM, mark.text()),
+                        Set.of());
             }
             targets.put(topic.source().id(), target);
             for (int i = 0; i < topic.source().partitions().size(); i++) {
@@ -220,15 +294,17 @@ public final class Restore {
                 });
     }
 
-    private void finish(RestoredTopic topic, long retentionResumesMs) {
-        Map<String, String> pause =
-                topic.isExpiring()
-                        ? Map.of(
-                                BackupConfigs.RETENTION_PAUSED_UNTIL_MS,
-                                Long.toString(retentionResumesMs))
-                        : Map.of();
+    private void finish(RestorePlan plan, RestoredTopic topic, long retentionResumesMs) {
+        Map<String, String> settings = new TreeMap<>();
+        settings.put(
+                BackupConfigs.RESTORED_FROM,
+                RestoreMark.of(plan.backup(), topic.source().name(), plan.options()).origin());
+        if (topic.isExpiring()) {
+            settings.put(
+                    BackupConfigs.RETENTION_PAUSED_UNTIL_MS, Long.toString(retentionResumesMs));
+        }
         administration.configure(
-                ConfigResource.topic(topic.name()), pause, Set.of(BackupConfigs.IN_PROGRESS));
+                ConfigResource.topic(topic.name()), settings, Set.of(BackupConfigs.IN_PROGRESS));
         run.progress().advance(1, 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.taffrail.backup;
 
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param newName that topic's new name, or null
  * @param excluded topics that are neither restored nor count against an empty cluster
  * @param replicas the replication factor of all topics, or 0 to choose one
- * @param retentionPauseMs how long retention spares the restored records
+ * @param retentionPauseMs how long retention spares the restored records, or -1 for a day
  */
 public record RestoreOptions(
         @Nullable String topic,
@@ -19,6 +20,16 @@ public record RestoreOptions(
         int replicas,
         boolean withGroups,
         long retentionPauseMs) {
+
+    private static final long DAY_MS = 24 * 3_600_000L;
+
+    long effectivePauseMs() {
+        return retentionPauseMs < 0 ? DAY_MS : retentionPauseMs;
+    }
+
+    String nameOf(String original) {
+        return Objects.requireNonNullElse(newName, original);
+    }
 
     boolean isWholeCluster() {
         return topic == null;

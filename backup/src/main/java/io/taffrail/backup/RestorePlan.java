@@ -1,6 +1,5 @@
 package io.taffrail.backup;
 
-import io.taffrail.backup.Manifest.Range;
 import io.taffrail.backup.Manifest.Topic;
 import io.taffrail.backup.api.Router.Metadata;
 import io.taffrail.backup.run.BackupException;
@@ -9,6 +8,7 @@ import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -114,11 +113,7 @@ public final class RestorePlan {
                                         .containsKey(name));
         notes.addAll(backup.warnings());
         for (Topic topic : selected()) {
-            topics.add(
-                    plan(
-                            topic,
-                            Objects.requireNonNullElse(options.newName(), topic.name()),
-                            nowMs));
+            topics.add(plan(topic, options.nameOf(topic.name()), nowMs));
         }
         requireRoom();
         if (options.isWholeCluster()
@@ -127,6 +122,8 @@ public final class RestorePlan {
             notes.add(
                     "An earlier command finished some topics, so they, access control and the cluster settings are not restored again.");
         }
+        noteScope();
+        noteSecurity(source);
         noteAccess();
     }
 
@@ -145,6 +142,10 @@ public final class RestorePlan {
     /** What the operator must know, as sentences. */
     public List<String> notes() {
         return notes;
+    }
+
+    void note(String sentence) {
+        notes.add(sentence);
     }
 
     RestoreOptions options() {
@@ -187,7 +188,11 @@ public final class RestorePlan {
     }
 
     private RestoredTopic plan(Topic topic, String name, long nowMs) {
-        int replicas = replicas(topic);
+        TopicImage existing = target.image().topic(name);
+        int replicas =
+                existing == null
+                        ? replicas(topic)
+                        : existing.partitions().getFirst().targetReplicas().size();
         Map<String, String> settings = new TreeMap<>(topic.settings());
         settings.keySet()
                 .removeIf(key ->
@@ -203,7 +208,8 @@ public final class RestorePlan {
                     topic.settings()
                             .getOrDefault(BackupConfigs.ORIGINAL_TOPIC_ID, topic.id().toString()));
         }
-        settings.put(BackupConfigs.RESTORED_FROM, origin(topic));
+        settings.put(
+                BackupConfigs.RESTORED_FROM, RestoreMark.of(backup, topic.name(), options).text());
         settings.put(BackupConfigs.IN_PROGRESS, "true");
         return new RestoredTopic(
                 topic, name, replicas, settings, isExpiring, isFinished(topic, name));
@@ -217,10 +223,6 @@ public final class RestorePlan {
         return target.image()
                 .configs(ConfigResource.topic(name))
                 .containsKey(BackupConfigs.IN_PROGRESS);
-    }
-
-    private String origin(Topic topic) {
-        return backup.id() + "/" + topic.name();
     }
 
     /**
@@ -289,15 +291,17 @@ public final class RestorePlan {
     private boolean noteRetention(Topic topic, String name, long nowMs) {
         long retentionMs = number(topic, TopicConfigs.RETENTION_MS);
         long retentionBytes = number(topic, TopicConfigs.RETENTION_BYTES);
-        long oldestMs = topic.ranges().mapToLong(Range::oldestMs).min().orElse(Long.MAX_VALUE);
+        long oldestMs =
+                topic.partitions().stream()
+                        .mapToLong(Manifest.Partition::oldestMs)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
         boolean isTooOld =
-                retentionMs >= 0 && nowMs + options.retentionPauseMs() - oldestMs > retentionMs;
+                retentionMs >= 0 && nowMs + options.effectivePauseMs() - oldestMs > retentionMs;
         boolean isTooLarge =
                 retentionBytes >= 0
                         && topic.partitions().stream()
-                                .anyMatch(each ->
-                                        each.ranges().stream().mapToLong(Range::bytes).sum()
-                                                > retentionBytes);
+                                .anyMatch(each -> each.sizeBytes() > retentionBytes);
         if (!effective(topic, TopicConfigs.CLEANUP_POLICY).contains("delete")
                 || !(isTooOld || isTooLarge)) {
             return false;
@@ -335,11 +339,10 @@ public final class RestorePlan {
         List<String> abandoned = others.stream().filter(this::isInProgress).toList();
         if (!abandoned.isEmpty()) {
             throw new BackupException(
-                    "Another restore has not finished the topics %s. Run its command again, or %s.",
+                    "Another restore has not finished the topics %s. Continue it with `taffrail restore TARGET %s`, or %s.",
                     listed(abandoned),
-                    abandoned.stream().anyMatch(StateTopics::contains)
-                            ? "restore into a new cluster"
-                            : "delete them");
+                    InterruptedRestore.arguments(target.image(), abandoned.getFirst()),
+                    InterruptedRestore.remedy(abandoned));
         }
         if (!others.isEmpty()) {
             throw options.isWholeCluster()
@@ -354,10 +357,39 @@ public final class RestorePlan {
 
     /** Whether the same kind of restore created the topic of that name from this source. */
     boolean isOurs(MetadataImage image, Topic topic, String name) {
-        Map<String, String> settings = image.configs(ConfigResource.topic(name));
-        return origin(topic).equals(settings.get(BackupConfigs.RESTORED_FROM))
-                && settings.containsKey(BackupConfigs.ORIGINAL_TOPIC_ID)
-                        == options.isWholeCluster();
+        RestoreMark mark = RestoreMark.read(image, name);
+        return mark != null
+                && mark.backupId().equals(backup.id())
+                && mark.topic().equals(topic.name())
+                && InterruptedRestore.isOfWholeCluster(image, name) == options.isWholeCluster();
+    }
+
+    /**
+     * @param original empty for a single topic. Version 1 has the protections only there
+     */
+    private void noteSecurity(MetadataImage original) {
+        Set<String> lacking = new TreeSet<>(backup.protections());
+        lacking.addAll(Protections.missing(original, List.of()));
+        Protections.missing(target.image(), List.of()).forEach(lacking::remove);
+        if (!lacking.isEmpty()) {
+            notes.add(
+                    "The original cluster had %s, which this one lacks, so its ACLs do not protect the restored records here. Secure this cluster first, as docs/guides/security.md describes."
+                            .formatted(String.join(" and ", lacking)));
+        }
+    }
+
+    private void noteScope() {
+        if (options.isWholeCluster() && !backup.selection().isEmpty()) {
+            notes.add("The backup has only the topics of " + backup.selection() + ".");
+        }
+        List<String> abandoned =
+                options.excluded().stream().filter(this::isInProgress).sorted().toList();
+        if (!abandoned.isEmpty()) {
+            notes.add(
+                    "These excluded topics stay unfinished, and reject writes until you delete them: "
+                            + listed(abandoned)
+                            + ".");
+        }
     }
 
     private void noteAccess() {
@@ -443,7 +475,7 @@ public final class RestorePlan {
                 .toList();
     }
 
-    private static String listed(Collection<String> names) {
+    static String listed(Collection<String> names) {
         int more = names.size() - NAMES_LISTED_MAX;
         return names.stream().limit(NAMES_LISTED_MAX).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");

@@ -29,12 +29,16 @@ final class SchemaIdMargin {
     static ByteBuffer after(Manifest.Partition schemas, Repository repository, long nowMs) {
         var margin = new SchemaIdMargin();
         var header = new BatchHeader();
-        for (Manifest.Range range : schemas.ranges()) {
-            ByteBuffer batches = repository.read(range);
-            for (int at = 0; header.wrapIfComplete(batches, at); at += header.sizeInBytes()) {
-                LatestValues.forEachRecord(batches, header, margin::apply);
-            }
-        }
+        repository.forEachRange(
+                schemas,
+                range -> {
+                    ByteBuffer batches = repository.read(range);
+                    for (int at = 0;
+                            header.wrapIfComplete(batches, at);
+                            at += header.sizeInBytes()) {
+                        LatestValues.forEachRecord(batches, header, margin::apply);
+                    }
+                });
         Map<String, Integer> lastIds = new TreeMap<>(margin.registry.lastIds());
         lastIds.replaceAll((_, id) -> id > Integer.MAX_VALUE - 2 * IDS ? id : id + IDS);
         RegistryEntryCodec.Stored stored = RegistryEntryCodec.write(new IdsReserved(lastIds));

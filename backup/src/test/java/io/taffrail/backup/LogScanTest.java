@@ -37,6 +37,7 @@ class LogScanTest {
     private static final long PRODUCER = 7;
 
     private final Run run = Run.inRealTime(Limits.of(1, 0, 0));
+    private final Limits tinyObjects = new Limits(1, 1, 2, 0, 0, 0, 0, 0);
     private final List<Partition> progress = new ArrayList<>();
 
     @TempDir Path root;
@@ -79,6 +80,20 @@ class LogScanTest {
     }
 
     @Test
+    void aLaterRoundContinuesACompactedLogOfTheSameLeader() {
+        var log = new Log("ab");
+        var writer =
+                new RangeWriter(
+                        repository(), "id", PARTITION, tinyObjects, Partition.EMPTY, progress::add);
+        var scan = new LogScan(log, run, PARTITION, Partition.EMPTY, writer);
+        writer.finish(scan.read(0, 2));
+        log.text = "ab.de";
+
+        assertThat(keys(writer.finish(scan.read(1, 4)))).isEqualTo("bde");
+        assertThat(progress).extracting(Partition::endOffset).containsExactly(1L, 2L, 4L, 5L);
+    }
+
+    @Test
     void aRetryDoesNotRestartACopyThatTheLogContinues() {
         copy(Partition.EMPTY, 4, new Log("abcd", 5, "abcde", 0));
 
@@ -86,15 +101,9 @@ class LogScanTest {
     }
 
     private Partition copy(Partition earlier, long endOffset, Log log) {
-        var writer = new RangeWriter(repository(), "id", PARTITION, 1, earlier, progress::add);
-        var result = new LogScan(log, run, PARTITION, earlier, writer).readTo(endOffset);
-        return new Partition(
-                0,
-                result.endOffset(),
-                0,
-                result.checked().offset(),
-                result.checked().crc(),
-                writer.finish(0));
+        var writer =
+                new RangeWriter(repository(), "id", PARTITION, tinyObjects, earlier, progress::add);
+        return writer.finish(new LogScan(log, run, PARTITION, earlier, writer).read(0, endOffset));
     }
 
     private Repository repository() {
@@ -107,11 +116,16 @@ class LogScanTest {
 
     private String keys(Partition copy) {
         var keys = new StringBuilder();
-        for (var range : copy.ranges()) {
-            MemoryRecords.readableRecords(repository().read(range))
-                    .records()
-                    .forEach(record -> keys.append(StandardCharsets.UTF_8.decode(record.key())));
-        }
+        repository()
+                .forEachRange(
+                        copy,
+                        range -> {
+                            MemoryRecords.readableRecords(repository().read(range))
+                                    .records()
+                                    .forEach(record ->
+                                            keys.append(
+                                                    StandardCharsets.UTF_8.decode(record.key())));
+                        });
         return keys.toString();
     }
 

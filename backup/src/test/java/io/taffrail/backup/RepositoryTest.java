@@ -35,6 +35,8 @@ class RepositoryTest {
 
     private final Run run = Run.inRealTime(Limits.of(2, 0, 0));
     private Repository repository;
+    private List<Manifest.Index> indexes = List.of();
+    private String selection = "";
 
     @BeforeEach
     void open() {
@@ -62,7 +64,7 @@ class RepositoryTest {
                         "orders",
                         1,
                         Map.of(),
-                        List.of(Manifest.Partition.endingWith(0, List.of(ranges))));
+                        List.of(Manifest.Partition.endingWith(0, 0, indexes, List.of(ranges))));
         var manifest =
                 new Manifest(
                         1,
@@ -70,6 +72,8 @@ class RepositoryTest {
                         cluster,
                         startedMs,
                         startedMs,
+                        selection,
+                        List.of(),
                         Map.of(),
                         List.of(topic),
                         List.of(),
@@ -90,7 +94,7 @@ class RepositoryTest {
         Files.delete(root.resolve(missing.object()));
         Files.writeString(root.resolve(flipped.object()), "flopped");
 
-        assertThat(repository.verify(backup, Secrets.WITHOUT_KEY))
+        assertThat(new Inspection(repository, run).verify(backup, Secrets.WITHOUT_KEY))
                 .containsExactly(
                         "Object " + flipped.object() + " is corrupt (topic orders)",
                         "Object " + missing.object() + " is missing (topic orders)");
@@ -106,13 +110,60 @@ class RepositoryTest {
         Manifest newest = write(NEW, "a", 30 * DAY_MS, Kind.COMPLETE, shared);
         Files.writeString(root.resolve("data/notes.txt"), "mine");
 
-        Deletion.Result deleted = new Deletion(repository, run).expire(newest, 7 * DAY_MS);
+        Deletion.Result deleted =
+                new Deletion(repository, run).expire(newest, Keep.forMs(7 * DAY_MS));
 
         assertThat(deleted.backups()).containsExactly(OLD, "20260101T000000Z-0000aa");
         assertThat(repository.sizes(Repository.DATA).keySet())
                 .containsExactly(shared.object(), "data/notes.txt");
         assertThatThrownBy(() -> repository.findToRestore(null))
                 .hasMessageContaining("several clusters");
+    }
+
+    @Test
+    void aCountKeepsTheNewestBackupsOfTheSameTopics() {
+        write(OLD, "a", 0, Kind.COMPLETE);
+        write("20260102T000000Z-000001", "a", 1, Kind.COMPLETE);
+        selection = "--topic orders";
+        write("20251231T000000Z-000001", "a", 0, Kind.COMPLETE);
+        write("20260103T000000Z-000001", "a", 2, Kind.COMPLETE);
+        selection = "";
+        Manifest newest = write(NEW, "a", 3, Kind.COMPLETE);
+
+        assertThat(new Deletion(repository, run).expire(newest, Keep.newest(2)).backups())
+                .containsExactly(OLD);
+        assertThatThrownBy(() -> repository.findToRestore(null))
+                .hasMessageContaining("selections of topics");
+    }
+
+    @Test
+    void makingRoomKeepsTheNewestCompleteBackupHoweverOld() {
+        write(OLD, "a", 0, Kind.COMPLETE);
+        write("20260102T000000Z-000001", "a", 1, Kind.COMPLETE);
+        Manifest running = write(NEW, "a", 30 * DAY_MS, Kind.STARTED);
+
+        assertThat(new Deletion(repository, run).expire(running, Keep.forMs(1)).backups())
+                .containsExactly(OLD);
+    }
+
+    @Test
+    void aMissingIndexIsReportedAndStopsDeletions() throws IOException {
+        Range indexed = upload(OLD, "indexed");
+        indexes =
+                List.of(
+                        new Indexes(repository)
+                                .write(Repository.prefixOf(OLD) + "p", List.of(indexed)));
+        Manifest backup = write(OLD, "a", 0, Kind.COMPLETE, upload(OLD, "last"));
+        assertThat(new Deletion(repository, run).delete(List.of(), false).objects()).isZero();
+        Files.delete(root.resolve(indexes.getFirst().object()));
+
+        assertThat(new Inspection(repository, run).verify(backup, Secrets.WITHOUT_KEY))
+                .containsExactly(
+                        "Object " + indexes.getFirst().object() + " is missing (topic orders)");
+        assertThatThrownBy(() -> new Deletion(repository, run).delete(List.of(), false))
+                .hasMessageContaining("No objects were deleted");
+        assertThat(Inheritance.find(repository, run, backup).topics().getFirst().partitions())
+                .containsExactly(Manifest.Partition.EMPTY);
     }
 
     @Test
@@ -151,12 +202,19 @@ class RepositoryTest {
         assertThat(read.topics().getFirst().partitions())
                 .containsExactly(
                         new Manifest.Partition(
-                                4, 9, 2, 0, 3, List.of(new Range("o", 8, 1, 0, 4, 5, 70, -6))));
+                                4,
+                                9,
+                                2,
+                                0,
+                                3,
+                                0,
+                                List.of(),
+                                List.of(new Range("o", 8, 1, 0, 4, 5, 70, -6))));
         assertThat(read.offsets())
                 .containsExactly(new Manifest.GroupOffset("g", new UUID(0, 1), 0, 7, ""));
         assertThat(read.queues().getFirst().state()).containsExactly(0, 0, 0, 1);
-        assertThatThrownBy(() -> Manifest.of(gzip("{\"version\":2}")))
-                .hasMessageContaining("version 2");
+        assertThatThrownBy(() -> Manifest.of(gzip("{\"version\":3}")))
+                .hasMessageContaining("version 3");
     }
 
     private static byte[] gzip(String text) throws IOException {

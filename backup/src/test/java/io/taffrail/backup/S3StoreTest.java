@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -55,7 +56,8 @@ class S3StoreTest {
                         new S3Options(
                                 "http://127.0.0.1:" + server.getAddress().getPort(),
                                 "us-east-1",
-                                S3Options.Credentials.environment));
+                                S3Options.Credentials.environment,
+                                S3Options.Addressing.path));
     }
 
     private static String page(String key, String rest) {
@@ -105,7 +107,56 @@ class S3StoreTest {
 
     @Test
     void aListingFollowsTheTokenOfAShortPage() throws IOException {
-        assertThat(store.list("data/")).isEqualTo(Map.of("data/a", 3L, "data/b", 3L));
+        Map<String, Long> sizes = new TreeMap<>();
+        store.list("data/", "", sizes::put);
+
+        assertThat(sizes).isEqualTo(Map.of("data/a", 3L, "data/b", 3L));
+    }
+
+    @Test
+    void deletingAMissingObjectSucceedsButAMissingBucketIsReported() throws IOException {
+        respond("/bucket/prefix/gone", _ -> "<Error><Code>NoSuchBucket</Code></Error>", 404);
+
+        store.delete("missing");
+
+        assertThatThrownBy(() -> store.delete("gone")).hasMessageContaining("404 (NoSuchBucket)");
+    }
+
+    @Test
+    void theRegionOfABucketElsewhereIsNamed() {
+        server.createContext(
+                "/bucket/prefix/moved",
+                exchange -> {
+                    try (exchange) {
+                        exchange.getResponseHeaders().add("x-amz-bucket-region", "eu-west-1");
+                        exchange.sendResponseHeaders(400, -1);
+                    }
+                });
+
+        assertThatThrownBy(() -> store.get("moved"))
+                .hasMessageContaining("in region eu-west-1, not us-east-1");
+    }
+
+    /** The server is the proxy, so that the name is never resolved. */
+    @Test
+    void aVirtualHostedAddressHasTheBucketInTheHostName() throws IOException {
+        respond("/put", _ -> "", 200);
+        System.setProperty("http.proxyHost", "127.0.0.1");
+        System.setProperty("http.proxyPort", Integer.toString(server.getAddress().getPort()));
+        var options =
+                new S3Options(
+                        "http://storage.invalid",
+                        "auto",
+                        S3Options.Credentials.environment,
+                        S3Options.Addressing.virtual);
+        try (ObjectStore hosted = ObjectStore.open("s3://bucket", options)) {
+            hosted.put("put", new byte[1], 1);
+        } finally {
+            List.of("http.proxyHost", "http.proxyPort").forEach(System::clearProperty);
+        }
+
+        assertThat(requests.getFirst().getFirst("Host")).isEqualTo("bucket.storage.invalid");
+        assertThat(requests.getFirst().getFirst("Authorization")).contains("/auto/s3/");
     }
 
     @Test

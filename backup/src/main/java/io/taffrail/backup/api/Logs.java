@@ -4,6 +4,8 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.protocol.wire.BrokerCompactionRequest;
+import io.taffrail.protocol.wire.BrokerCompactionResponse;
 import io.taffrail.protocol.wire.RestoredRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,6 +39,7 @@ public final class Logs implements LogSource {
 
     public static final long EARLIEST = -2;
     public static final long LATEST = -1;
+    public static final long STABLE = Long.MIN_VALUE;
 
     private static final byte READ_UNCOMMITTED = 0;
     private static final byte READ_COMMITTED = 1;
@@ -67,10 +70,10 @@ public final class Logs implements LogSource {
     }
 
     /**
-     * The log start offsets or high watermarks, read as closely together as possible. Partitions of
-     * deleted topics are omitted.
+     * The log start offsets, high watermarks or last stable offsets, read as closely together as
+     * possible. Partitions of deleted topics are omitted.
      *
-     * @param which {@link #EARLIEST} or {@link #LATEST}
+     * @param which {@link #EARLIEST}, {@link #LATEST} or {@link #STABLE}
      */
     public Map<PartitionRef, Long> offsets(List<PartitionRef> partitions, long which) {
         Map<PartitionRef, Long> offsets = new LinkedHashMap<>();
@@ -94,13 +97,16 @@ public final class Logs implements LogSource {
                                             new ListOffsetsPartition()
                                                     .setPartitionIndex(each.number())
                                                     .setCurrentLeaderEpoch(current.leaderEpoch())
-                                                    .setTimestamp(which));
+                                                    .setTimestamp(
+                                                            which == STABLE ? LATEST : which));
                         }
                     }
                     for (var leader : byLeader.entrySet()) {
                         var request =
                                 new ListOffsetsRequestData()
                                         .setReplicaId(-1)
+                                        .setIsolationLevel(
+                                                which == STABLE ? READ_COMMITTED : READ_UNCOMMITTED)
                                         .setTopics(List.copyOf(leader.getValue().values()));
                         collect(
                                 router.send(
@@ -137,6 +143,24 @@ public final class Logs implements LogSource {
             throw new Router.TopicDeleted(partition);
         }
         return offset;
+    }
+
+    /** When the leader last compacted the log, or 0 if it never has or does not know. */
+    public long compactedMs(PartitionRef partition) {
+        var request = new BrokerCompactionRequest(partition.topic());
+        return router.atLeader(
+                "describe the compaction of",
+                partition,
+                (leader, _, _) ->
+                        router
+                                .send(leader, request, 0, BrokerCompactionResponse.class)
+                                .compaction()
+                                .logs()
+                                .stream()
+                                .filter(log -> log.partition() == partition.number())
+                                .mapToLong(log -> Math.max(0, log.compactedMs()))
+                                .max()
+                                .orElse(0));
     }
 
     @Override

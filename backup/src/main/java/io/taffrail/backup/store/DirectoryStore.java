@@ -16,8 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Objects as files. A file is synced under a temporary name, and then renamed. */
@@ -108,15 +107,16 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     @Override
-    public SortedMap<String, Long> list(String prefix) throws IOException {
+    public void list(String prefix, String after, ObjLongConsumer<String> visitor)
+            throws IOException {
         requireRoot();
-        SortedMap<String, Long> sizes = new TreeMap<>();
+
         Files.walkFileTree(
                 root.resolve(prefix),
                 new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        sizes.put(root.relativize(file).toString(), attributes.size());
+                        visitor.accept(root.relativize(file).toString(), attributes.size());
                         return FileVisitResult.CONTINUE;
                     }
 
@@ -129,7 +129,6 @@ public final class DirectoryStore implements ObjectStore {
                         throw e instanceof FileSystemException failed ? described(failed) : e;
                     }
                 });
-        return sizes;
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.taffrail.backup.store;
 import io.taffrail.backup.run.BackupException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.SortedMap;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +18,13 @@ public interface ObjectStore extends AutoCloseable {
     /** Null if there is no such object. */
     byte @Nullable [] get(String key) throws IOException;
 
-    /** The sizes of the objects below a prefix that ends with a slash, by key. */
-    SortedMap<String, Long> list(String prefix) throws IOException;
+    /**
+     * Visits the key and the size of each object below a prefix that ends with a slash.
+     *
+     * @param after empty, or the highest key that a failed call has visited. A store that lists in
+     *     order continues there, and any other starts again
+     */
+    void list(String prefix, String after, ObjLongConsumer<String> visitor) throws IOException;
 
     /** Succeeds if there is no such object. */
     void delete(String key) throws IOException;

@@ -13,8 +13,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +48,13 @@ final class S3Store implements ObjectStore {
 
     private final String bucket;
     private final String prefix;
+    private final String region;
     private final S3Client client;
 
     S3Store(String url, S3Options options) {
         String[] parts = url.substring("s3://".length()).replaceFirst("/+$", "").split("/+", 2);
         bucket = parts[0];
+        region = options.region();
         prefix = parts.length == 1 ? "" : parts[1] + "/";
         S3ClientBuilder builder =
                 S3Client.builder()
@@ -78,8 +79,9 @@ final class S3Store implements ObjectStore {
                 throw new BackupException(
                         "The S3 endpoint is invalid. Use a URL without credentials, such as https://s3.example.com.");
             }
-            builder.endpointOverride(URI.create(endpoint)).forcePathStyle(true);
+            builder.endpointOverride(URI.create(endpoint));
         }
+        builder.forcePathStyle(options.addressing() == S3Options.Addressing.path);
         client = builder.build();
     }
 
@@ -153,20 +155,47 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public SortedMap<String, Long> list(String below) throws IOException {
-        return call(() -> {
-            SortedMap<String, Long> sizes = new TreeMap<>();
-            client.listObjectsV2Paginator(each -> each.bucket(bucket).prefix(prefix + below))
-                    .contents()
+    public void list(String below, String after, ObjLongConsumer<String> visitor)
+            throws IOException {
+        var pages =
+                client.listObjectsV2Paginator(each ->
+                        each.bucket(bucket)
+                                .prefix(prefix + below)
+                                .startAfter(after.isEmpty() ? null : prefix + after));
+        call(() -> {
+            pages.contents()
                     .forEach(object ->
-                            sizes.put(object.key().substring(prefix.length()), object.size()));
-            return sizes;
+                            visitor.accept(object.key().substring(prefix.length()), object.size()));
+            return pages;
         });
     }
 
     @Override
     public void delete(String key) throws IOException {
-        call(() -> client.deleteObject(each -> each.bucket(bucket).key(prefix + key)));
+        call(() -> {
+            try {
+                client.deleteObject(each -> each.bucket(bucket).key(prefix + key));
+            } catch (S3Exception e) {
+                // Unlike Amazon S3, Google Cloud Storage reports a missing object.
+                if (!"NoSuchKey".equals(codeOf(e))) {
+                    throw e;
+                }
+            }
+            return key;
+        });
+    }
+
+    private static @Nullable String codeOf(S3Exception e) {
+        return e.awsErrorDetails() == null ? null : e.awsErrorDetails().errorCode();
+    }
+
+    /** Amazon S3 names the bucket's region when it rejects a request for another. */
+    private Optional<String> otherRegion(S3Exception e) {
+        return Optional.ofNullable(e.awsErrorDetails())
+                .filter(_ -> e.statusCode() == 301 || e.statusCode() == 400)
+                .map(details -> details.sdkHttpResponse())
+                .flatMap(response -> response.firstMatchingHeader("x-amz-bucket-region"))
+                .filter(actual -> !actual.equals(region));
     }
 
     private <T> T call(Supplier<T> request) throws IOException {
@@ -174,11 +203,17 @@ final class S3Store implements ObjectStore {
             return request.get();
         } catch (S3Exception e) {
             // The server's message can repeat the access key.
-            String code = e.awsErrorDetails() == null ? null : e.awsErrorDetails().errorCode();
+            String code = codeOf(e);
             String status = "status " + e.statusCode() + (code == null ? "" : " (" + code + ")");
+            Optional<String> actual = otherRegion(e);
+            if (actual.isPresent()) {
+                throw new BackupException(
+                        "%s is in region %s, not %s. Specify it with --s3-region or AWS_REGION.",
+                        url(), actual.get(), region);
+            }
             if (PERMANENT.contains(e.statusCode())) {
                 throw new BackupException(
-                        "%s responded with %s. Check the bucket, the region, the credentials and their permissions.",
+                        "%s responded with %s. Check the bucket and its quota, the region, the credentials and their permissions.",
                         url(), status);
             }
             throw new IOException("the server responded with " + status, e);

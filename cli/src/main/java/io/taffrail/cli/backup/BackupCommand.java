@@ -1,6 +1,7 @@
 package io.taffrail.cli.backup;
 
 import io.taffrail.backup.Deletion;
+import io.taffrail.backup.Inspection;
 import io.taffrail.backup.Manifest;
 import io.taffrail.backup.Repository;
 import io.taffrail.backup.Repository.Entry;
@@ -55,6 +56,8 @@ public final class BackupCommand {
                 backup.clusterId(),
                 "started_at",
                 Instant.ofEpochMilli(backup.startedMs()).toString(),
+                "selection",
+                backup.selection(),
                 "topics",
                 backup.topics().size(),
                 "bytes",
@@ -99,7 +102,11 @@ public final class BackupCommand {
                                 column(
                                         "UPLOADED",
                                         "uploaded_bytes",
-                                        bytes -> Units.size((Long) bytes))));
+                                        bytes -> Units.size((Long) bytes)),
+                                column(
+                                        "SELECTION",
+                                        "selection",
+                                        text -> text.equals("") ? "all" : text.toString())));
             }
             return 0;
         }
@@ -153,7 +160,8 @@ public final class BackupCommand {
                 var repository = new Repository(store, run);
                 Manifest backup = repository.find(id);
                 List<String> problems =
-                        ProgressLine.during(run, () -> repository.verify(backup, secrets));
+                        ProgressLine.during(
+                                run, () -> new Inspection(repository, run).verify(backup, secrets));
                 if (backup.encrypted() && !secrets.hasKey()) {
                     TextFile.warn(
                             "No key was given, so it is not known whether yours decrypts this backup.");

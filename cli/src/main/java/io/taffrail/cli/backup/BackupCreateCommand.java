@@ -1,14 +1,18 @@
 package io.taffrail.cli.backup;
 
 import io.taffrail.backup.Backup;
+import io.taffrail.backup.BackupOptions;
 import io.taffrail.backup.Deletion;
+import io.taffrail.backup.Keep;
 import io.taffrail.backup.Manifest;
 import io.taffrail.backup.Repository;
 import io.taffrail.backup.Secrets;
+import io.taffrail.backup.Selection;
 import io.taffrail.backup.api.Connections;
 import io.taffrail.backup.api.SocketConnections;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
+import io.taffrail.backup.run.Schedule;
 import io.taffrail.backup.store.ObjectStore;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
@@ -18,6 +22,8 @@ import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.Times;
 import io.taffrail.text.TextFile;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,8 +37,6 @@ import picocli.CommandLine.Parameters;
         description =
                 "Create a backup. It uploads only what the previous one lacks, and continues an interrupted one.")
 final class BackupCreateCommand implements Callable<Integer> {
-
-    private static final long RETRY_MS = 60_000;
 
     @Mixin private TargetCluster cluster = new TargetCluster();
     @Mixin private TargetOptions options = new TargetOptions();
@@ -55,10 +59,32 @@ final class BackupCreateCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep",
-            paramLabel = "DURATION",
+            paramLabel = "DURATION|COUNT",
             description =
-                    "After a success, delete this cluster's backups that are older, such as 7d.")
+                    "Delete the older backups of this cluster and these topics: all before a time such as 7d, or all but a number such as 24.")
     private @Nullable String keep;
+
+    @Option(
+            names = "--topic",
+            split = ",",
+            paramLabel = "PATTERN",
+            description = "Copy only these topics. * stands for any characters.")
+    private List<String> included = new ArrayList<>();
+
+    @Option(
+            names = "--exclude",
+            split = ",",
+            paramLabel = "PATTERN",
+            description = "Do not copy these topics.")
+    private List<String> excluded = new ArrayList<>();
+
+    @Option(
+            names = "--position-topics",
+            split = ",",
+            paramLabel = "PATTERN",
+            description =
+                    "The topics in which applications store their positions, such as connect-offsets, or '' for none (default: all compacted topics).")
+    private @Nullable List<String> positionTopics;
 
     @Option(
             names = "--dry-run",
@@ -67,50 +93,71 @@ final class BackupCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        long keepMs = keep == null ? -1 : Times.durationMs(keep);
+        var selected =
+                new BackupOptions(
+                        isFull,
+                        new Selection(included, excluded),
+                        positionTopics == null
+                                ? null
+                                : positionTopics.stream().filter(each -> !each.isEmpty()).toList(),
+                        keep == null ? null : parseKeep(keep));
         long everyMs = every == null ? -1 : Times.durationMs(every);
         if (everyMs >= 0 && everyMs < 1_000) {
             throw new CommandFailure("--every " + every + " is too short. Use at least 1s.");
         }
-        if (everyMs >= 0) {
-            // A retry cannot correct an invalid URL.
-            options.open(target).close();
+        if (everyMs < 0 || isDryRun) {
+            return attempt(selected);
         }
-        while (true) {
-            Run run = limits.newRun();
-            long nextMs = run.stopwatchMs() + everyMs;
-            try (Connections connections = new SocketConnections(cluster.properties())) {
-                if (isDryRun) {
-                    runOnce(connections, run, keepMs);
-                    return 0;
-                }
-                Backup.recordingFailure(connections, run, () -> runOnce(connections, run, keepMs));
-            } catch (BackupException e) {
-                if (everyMs < 0 || isDryRun) {
-                    throw e;
-                }
-                System.err.println("taffrail: " + e.getMessage());
-                nextMs = run.stopwatchMs() + Math.min(everyMs, RETRY_MS);
-            }
-            if (everyMs < 0) {
-                return 0;
-            }
-            while (run.stopwatchMs() < nextMs) {
-                run.sleep(Math.min(1_000, nextMs - run.stopwatchMs()));
-            }
+        // A retry cannot correct an invalid URL.
+        options.open(target).close();
+        Schedule.repeat(
+                limits.newRun(),
+                everyMs,
+                () -> {
+                    try {
+                        attempt(selected);
+                        return true;
+                    } catch (BackupException e) {
+                        System.err.println("taffrail: " + e.getMessage());
+                        return false;
+                    }
+                });
+        return 0;
+    }
+
+    private static Keep parseKeep(String text) {
+        if (!text.matches("\\d{1,9}")) {
+            return Keep.forMs(Times.durationMs(text));
+        }
+        if (Integer.parseInt(text) == 0) {
+            throw new CommandFailure(
+                    "--keep 0 would keep no backup. Use at least 1, or a duration such as 7d.");
+        }
+        return Keep.newest(Integer.parseInt(text));
+    }
+
+    /** Throws if no backup was created. Returns the exit code. */
+    private int attempt(BackupOptions selected) {
+        Run run = limits.newRun();
+        try (Connections connections = new SocketConnections(cluster.properties())) {
+            return isDryRun
+                    ? runOnce(connections, run, selected)
+                    : Backup.recordingFailure(
+                            connections, run, () -> runOnce(connections, run, selected));
         }
     }
 
-    private void runOnce(Connections connections, Run run, long keepMs) {
+    private int runOnce(Connections connections, Run run, BackupOptions selected) {
         Secrets secrets = options.secrets();
         try (ObjectStore store = options.open(target)) {
-            var repository = new Repository(store, run);
-            var backup = new Backup(connections, repository, secrets, run);
+            var backup =
+                    new Backup(connections, new Repository(store, run), secrets, selected, run);
             if (isDryRun) {
-                show(backup.plan(isFull));
-                return;
+                show(backup.plan());
+                return 0;
             }
-            Manifest created = ProgressLine.during(run, () -> backup.create(isFull));
+            Manifest created =
+                    ProgressLine.during(run, () -> backup.create(BackupCreateCommand::report));
             created.warnings().forEach(TextFile::warn);
             output.print(
                     BackupCommand.json(created),
@@ -120,18 +167,30 @@ final class BackupCreateCommand implements Callable<Integer> {
                                     Effect.count(created.topics().size(), "topic"),
                                     Units.size(created.sizeBytes()),
                                     Units.size(created.uploadedBytes())));
-            if (keepMs >= 0) {
-                Deletion.Result deleted =
-                        ProgressLine.during(
-                                run, () -> new Deletion(repository, run).expire(created, keepMs));
-                if (!deleted.backups().isEmpty()) {
-                    System.err.println("deleted " + BackupCommand.describe(deleted));
-                }
-            }
+            return expire(backup, run);
+        }
+    }
+
+    private static int expire(Backup backup, Run run) {
+        try {
+            report(ProgressLine.during(run, backup::expire));
+            return 0;
+        } catch (BackupException e) {
+            System.err.println(
+                    "taffrail: The backup is complete, but the expiry of older ones failed. "
+                            + e.getMessage());
+            return 1;
+        }
+    }
+
+    private static void report(Deletion.Result deleted) {
+        if (!deleted.backups().isEmpty()) {
+            System.err.println("deleted " + BackupCommand.describe(deleted));
         }
     }
 
     private void show(Backup.Plan plan) {
+        plan.warnings().forEach(TextFile::warn);
         output.print(
                 Plan.target(
                         "topics",

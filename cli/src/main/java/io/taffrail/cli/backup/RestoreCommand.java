@@ -2,6 +2,7 @@ package io.taffrail.cli.backup;
 
 import io.taffrail.backup.Repository;
 import io.taffrail.backup.Restore;
+import io.taffrail.backup.Restore.TopicState;
 import io.taffrail.backup.RestoreOptions;
 import io.taffrail.backup.RestorePlan;
 import io.taffrail.backup.RestorePlan.RestoredTopic;
@@ -50,7 +51,8 @@ public final class RestoreCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "ID",
-            description = "The backup (default: the newest).")
+            description =
+                    "The backup (default: that of an interrupted restore, or else the newest).")
     private @Nullable String id;
 
     @Option(names = "--topic", paramLabel = "TOPIC", description = "Restore only this topic.")
@@ -81,9 +83,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--pause-retention",
             paramLabel = "DURATION",
-            description =
-                    "How long retention spares the restored records (default: ${DEFAULT-VALUE}).")
-    private String retentionPause = "24h";
+            description = "How long retention spares the restored records (default: 24h).")
+    private @Nullable String retentionPause;
 
     @Option(
             names = "--dry-run",
@@ -99,16 +100,18 @@ public final class RestoreCommand implements Callable<Integer> {
                 Connections connections = new SocketConnections(cluster.properties())) {
             var repository = new Repository(store, run);
             var restore = new Restore(connections, repository, run);
-            RestorePlan plan =
+            RestorePlan plan = ProgressLine.during(run, () -> restore.plan(id, secrets, selection));
+            plan.notes().forEach(TextFile::warn);
+            show(
+                    plan,
                     ProgressLine.during(
                             run,
-                            () -> restore.plan(repository.findToRestore(id), secrets, selection));
-            plan.notes().forEach(TextFile::warn);
-            long resumesMs =
-                    isDryRun
-                            ? run.nowMs() + selection.retentionPauseMs()
-                            : ProgressLine.during(run, () -> restore.apply(plan));
-            show(plan, Instant.ofEpochSecond(resumesMs / 1000));
+                            () -> {
+                                if (!isDryRun) {
+                                    restore.apply(plan);
+                                }
+                                return restore.describe(plan);
+                            }));
         }
         return 0;
     }
@@ -133,17 +136,17 @@ public final class RestoreCommand implements Callable<Integer> {
                 Set.copyOf(excluded),
                 replicas == null ? 0 : replicas,
                 !isWithoutGroups,
-                Times.durationMs(retentionPause));
+                retentionPause == null ? -1 : Times.durationMs(retentionPause));
     }
 
-    private void show(RestorePlan plan, Instant retentionResumes) {
-        Function<RestoredTopic, @Nullable String> paused =
+    private void show(RestorePlan plan, List<TopicState> topics) {
+        Function<TopicState, @Nullable String> paused =
                 each ->
-                        each.isExpiring() && !each.isFinished()
-                                ? retentionResumes.toString()
-                                : null;
+                        each.pausedUntilMs() == 0
+                                ? null
+                                : Instant.ofEpochSecond(each.pausedUntilMs() / 1000).toString();
         output.list(
-                plan.topics(),
+                topics,
                 each ->
                         Plan.target(
                                 "backup",
@@ -151,20 +154,20 @@ public final class RestoreCommand implements Callable<Integer> {
                                 "topic",
                                 each.name(),
                                 "partitions",
-                                each.source().partitions().size(),
+                                each.partitions(),
                                 "replication_factor",
                                 each.replicas(),
                                 "bytes",
-                                each.source().sizeBytes(),
+                                each.bytes(),
                                 "retention_paused_until",
                                 paused.apply(each),
                                 "dry_run",
                                 isDryRun),
                 List.of(
-                        Output.column("TOPIC", RestoredTopic::name),
-                        Output.column("PARTITIONS", each -> each.source().partitions().size()),
-                        Output.column("REPLICAS", RestoredTopic::replicas),
-                        Output.column("SIZE", each -> Units.size(each.source().sizeBytes())),
+                        Output.column("TOPIC", TopicState::name),
+                        Output.column("PARTITIONS", TopicState::partitions),
+                        Output.column("REPLICAS", TopicState::replicas),
+                        Output.column("SIZE", each -> Units.size(each.bytes())),
                         Output.column(
                                 "RETENTION PAUSED UNTIL",
                                 each -> Objects.requireNonNullElse(paused.apply(each), "-"))));

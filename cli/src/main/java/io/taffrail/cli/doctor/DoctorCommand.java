@@ -1,6 +1,7 @@
 package io.taffrail.cli.doctor;
 
 import io.taffrail.backup.Backup;
+import io.taffrail.backup.BackupOptions;
 import io.taffrail.backup.Repository;
 import io.taffrail.backup.api.Connections;
 import io.taffrail.backup.api.SocketConnections;
@@ -91,7 +92,13 @@ public final class DoctorCommand implements Callable<Integer> {
                 Connections connections = new SocketConnections(cluster.properties())) {
             var repository = new Repository(store, run);
             repository.checkAccess();
-            new Backup(connections, repository, backupOptions.secrets(), run).plan(true);
+            new Backup(
+                            connections,
+                            repository,
+                            backupOptions.secrets(),
+                            BackupOptions.of(true),
+                            run)
+                    .plan();
             return StepResult.ok(
                     "backup",
                     "the cluster can be read, and objects in "

@@ -14,7 +14,9 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -25,8 +27,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CAs of servers outside the cluster: the JVM's, and those in one file. They are installed as
- * the JVM's default TLS context, because some libraries accept no other. The JVM's trust store is
+ * The CAs of servers outside the cluster: the JVM's, and those in files. They are installed as the
+ * JVM's default TLS context, because some libraries accept no other. The JVM's trust store is
  * unchanged, so these CAs never authenticate a client or a node.
  */
 public final class TrustedAuthorities {
@@ -44,12 +46,21 @@ public final class TrustedAuthorities {
      * @throws TextException if the file is unreadable or has no certificate
      */
     public static void install(Path file) {
+        install(Map.of("%s (%s)".formatted(SETTING, VARIABLE), file));
+    }
+
+    /**
+     * @param files by the setting or option that names each
+     */
+    public static void install(Map<String, Path> files) {
+        List<Certificate> added = new ArrayList<>();
+        files.forEach((source, file) -> added.addAll(read(source, file)));
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keysOfTheJvm(), with(file), null);
+            context.init(keysOfTheJvm(), with(added), null);
             SSLContext.setDefault(context);
             HttpsURLConnection.setDefaultSSLSocketFactory(context.getSocketFactory());
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("every JVM has a TLS context", e);
         }
     }
@@ -87,30 +98,34 @@ public final class TrustedAuthorities {
         }
     }
 
-    private static TrustManager[] with(Path file) {
-        String text = TextFile.read(file, "Check %s (%s).".formatted(SETTING, VARIABLE));
+    private static Collection<? extends Certificate> read(String source, Path file) {
+        byte[] text =
+                TextFile.read(file, "Check %s.".formatted(source)).getBytes(StandardCharsets.UTF_8);
         try {
-            List<Certificate> all =
-                    new ArrayList<>(
-                            CertificateFactory.getInstance("X.509")
-                                    .generateCertificates(
-                                            new ByteArrayInputStream(
-                                                    text.getBytes(StandardCharsets.UTF_8))));
+            var all =
+                    CertificateFactory.getInstance("X.509")
+                            .generateCertificates(new ByteArrayInputStream(text));
             if (all.isEmpty()) {
                 throw new CertificateException("there is no certificate in PEM format");
             }
-            all.addAll(List.of(((X509TrustManager) trust(null)[0]).getAcceptedIssuers()));
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (Certificate authority : all) {
-                store.setCertificateEntry("ca-" + store.size(), authority);
-            }
-            return trust(store);
-        } catch (GeneralSecurityException | IOException e) {
+            return all;
+        } catch (CertificateException e) {
             throw new TextException(
-                    "%s (%s) is %s, which cannot be used: %s"
-                            .formatted(SETTING, VARIABLE, file, FailureCauses.reason(e)));
+                    "%s is %s, which cannot be used: %s"
+                            .formatted(source, file, FailureCauses.reason(e)));
         }
+    }
+
+    private static TrustManager[] with(List<Certificate> added)
+            throws GeneralSecurityException, IOException {
+        List<Certificate> all = new ArrayList<>(added);
+        all.addAll(List.of(((X509TrustManager) trust(null)[0]).getAcceptedIssuers()));
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        for (Certificate authority : all) {
+            store.setCertificateEntry("ca-" + store.size(), authority);
+        }
+        return trust(store);
     }
 
     /**

@@ -1,12 +1,15 @@
 package io.taffrail.simulation.backup;
 
 import io.taffrail.backup.Backup;
+import io.taffrail.backup.BackupOptions;
 import io.taffrail.backup.Deletion;
+import io.taffrail.backup.Keep;
 import io.taffrail.backup.Manifest;
 import io.taffrail.backup.Repository;
 import io.taffrail.backup.Restore;
 import io.taffrail.backup.RestoreOptions;
 import io.taffrail.backup.Secrets;
+import io.taffrail.backup.Selection;
 import io.taffrail.backup.api.Connections;
 import io.taffrail.backup.api.PartitionRef;
 import io.taffrail.backup.run.BackupException;
@@ -21,11 +24,14 @@ import io.taffrail.simulation.backup.Ledger.Point;
 import io.taffrail.simulation.cluster.SimBroker;
 import io.taffrail.simulation.cluster.SimBrokerIncarnation;
 import io.taffrail.simulation.cluster.Violation;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,13 +41,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Two operators back up a cluster to a faulty store and delete backups, while the cluster has
  * faults, compacts, applies retention and has its topics recreated. Their commands crash at any
- * step. No complete backup ever lacks an object, and each restores into a cluster of another size.
+ * step. No complete backup ever lacks an object, and each restores into a cluster of another size,
+ * where no source or consumer skips a record.
  */
 public final class BackupSimulation {
 
@@ -51,6 +61,7 @@ public final class BackupSimulation {
     private final Ledger ledger = new Ledger();
     private final SortedMap<String, byte[]> objects = new TreeMap<>();
     private final Map<String, Point> points = new TreeMap<>();
+    private final Map<String, List<String>> objectsOf = new HashMap<>();
 
     /** A delayed write can bring back the manifest of a deleted backup. */
     private final Set<String> deleted = new HashSet<>();
@@ -64,9 +75,15 @@ public final class BackupSimulation {
     private int completed;
     private int deletedObjects;
     private int restoredRecords;
+    private int coveredRecords;
 
     /** What a run has exercised. */
-    public record Tally(int completed, int crashes, int deletedObjects, int restoredRecords) {}
+    public record Tally(
+            int completed,
+            int crashes,
+            int deletedObjects,
+            int restoredRecords,
+            int coveredRecords) {}
 
     /** Ends a command as a kill does: none of its handlers run. */
     private static final class Crash extends Error {
@@ -95,16 +112,18 @@ public final class BackupSimulation {
                         restore(site, point);
                     }
                 });
-        return new Tally(completed, crashes, deletedObjects, restoredRecords);
+        return new Tally(completed, crashes, deletedObjects, restoredRecords, coveredRecords);
     }
 
     private void backUp(Site site) {
         var operator = new Clients(site, ledger, random);
-        site.start(() -> List.of(Clients.EVENTS, Clients.TABLE).forEach(operator::createTopic));
+        site.start(() -> Clients.TOPICS.forEach(operator::createTopic));
         site.join();
         site.injectFaults(3_000 + random.nextInt(12_000));
         repeat(site, 60, new Clients(site, ledger, random)::write);
         repeat(site, 100, new Clients(site, ledger, random)::transact);
+        repeat(site, 200, new Clients(site, ledger, random)::importRow);
+        repeat(site, 200, new Clients(site, ledger, random)::process);
         if (random.nextInt(3) == 0) {
             repeat(site, 12_000, operator::recreateTopic);
         }
@@ -193,15 +212,26 @@ public final class BackupSimulation {
     private void create(Site site, Command command) {
         long beganNs = site.clock.nanoTime();
         MetadataImage before = site.image();
-        Manifest manifest =
+        Keep keep =
+                random.nextBoolean()
+                        ? Keep.forMs(random.nextInt(5_000))
+                        : Keep.newest(1 + random.nextInt(3));
+        var options =
+                new BackupOptions(
+                        random.nextInt(10) == 0,
+                        Selection.ALL,
+                        random.nextBoolean() ? List.of(Clients.OFFSETS) : null,
+                        random.nextInt(4) == 0 ? keep : null);
+        var backup =
                 new Backup(
-                                command.cluster(),
-                                command.repository(),
-                                Secrets.WITHOUT_KEY,
-                                command.run())
-                        .create(random.nextInt(10) == 0);
+                        command.cluster(),
+                        command.repository(),
+                        Secrets.WITHOUT_KEY,
+                        options,
+                        command.run());
+        Manifest manifest = backup.create(expired -> deletedObjects += expired.objects());
         Map<PartitionRef, Long> startOffsets = new HashMap<>();
-        for (String name : List.of(Clients.EVENTS, Clients.TABLE)) {
+        for (String name : Clients.TOPICS) {
             TopicImage topic = before.topic(name);
             if (topic != null && site.image().topic(topic.id()) != null) {
                 Violation.require(
@@ -215,12 +245,7 @@ public final class BackupSimulation {
         points.put(manifest.id(), new Point(manifest, beganNs, startOffsets));
         completed++;
         checkObjects();
-        if (random.nextInt(4) == 0) {
-            deletedObjects +=
-                    new Deletion(command.repository(), command.run())
-                            .expire(manifest, random.nextInt(5_000))
-                            .objects();
-        }
+        deletedObjects += backup.expire().objects();
     }
 
     /** The highest among the replicas. It is unknown while one is down. */
@@ -237,7 +262,7 @@ public final class BackupSimulation {
                             highest,
                             view != null
                                     ? view.log().logStartOffset()
-                                    : partition.topic().equals(Clients.TABLE) ? 0 : Long.MAX_VALUE);
+                                    : Clients.isCompacted(partition.topic()) ? 0 : Long.MAX_VALUE);
         }
         return highest;
     }
@@ -265,15 +290,42 @@ public final class BackupSimulation {
                 deleted.add(point.manifest().id());
                 continue;
             }
-            point.manifest().topics().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .flatMap(partition -> partition.ranges().stream())
-                    .filter(range -> !objects.containsKey(range.object()))
-                    .findFirst()
-                    .ifPresent(range -> {
-                        throw new Violation(
-                                "backup %s has lost %s", point.manifest().id(), range.object());
-                    });
+            for (String object :
+                    objectsOf.computeIfAbsent(
+                            point.manifest().id(), _ -> namedBy(point.manifest()))) {
+                if (!objects.containsKey(object)) {
+                    throw new Violation("backup %s has lost %s", point.manifest().id(), object);
+                }
+            }
+        }
+    }
+
+    /** Reads the indexes by their documented format. */
+    private List<String> namedBy(Manifest backup) {
+        List<String> named = new ArrayList<>();
+        for (Manifest.Partition partition :
+                backup.topics().stream().flatMap(topic -> topic.partitions().stream()).toList()) {
+            partition.ranges().forEach(range -> named.add(range.object()));
+            for (Manifest.Index index : partition.indexes()) {
+                named.add(index.object());
+                for (JsonNode range : rangesOf(objects.get(index.object()))) {
+                    if (range.get("end_offset").asLong() > partition.startOffset()) {
+                        named.add(range.get("object").asString());
+                    }
+                }
+            }
+        }
+        return named;
+    }
+
+    private static Iterable<JsonNode> rangesOf(byte @Nullable [] index) {
+        if (index == null) {
+            return List.of();
+        }
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(index))) {
+            return JsonMapper.shared().readTree(in).get("ranges");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -290,27 +342,32 @@ public final class BackupSimulation {
                                             command.cluster(), command.repository(), command.run());
                             restore.apply(
                                     restore.plan(
-                                            command.repository().find(point.manifest().id()),
-                                            Secrets.WITHOUT_KEY,
-                                            options));
+                                            point.manifest().id(), Secrets.WITHOUT_KEY, options));
                         }));
         site.join();
         Violation.require(objects.equals(before), "a restore has changed the store");
         site.start(() -> {
             // Retention has had time to run.
             site.sleeper.sleep(5_000);
-            point.manifest().topics().forEach(topic -> check(site, point, topic));
+            Map<PartitionRef, Ledger.Restored> all = new LinkedHashMap<>();
+            point.manifest().topics().forEach(topic -> check(site, point, topic, all));
+            coveredRecords += ledger.checkSources(point, all);
         });
         site.join();
     }
 
-    private void check(Site site, Point point, Manifest.Topic topic) {
+    private void check(
+            Site site, Point point, Manifest.Topic topic, Map<PartitionRef, Ledger.Restored> all) {
         var clients = new Clients(site, ledger, random);
         for (PartitionRef partition :
                 PartitionRef.allOf(Objects.requireNonNull(site.image().topic(topic.name())))) {
             Ledger.Restored restored = clients.read(partition);
             var original = new PartitionRef(topic.id(), topic.name(), partition.number());
-            ledger.check(point, original, topic.name().equals(Clients.TABLE), restored);
+            ledger.check(point, original, Clients.isCompacted(topic.name()), restored);
+            all.put(original, restored);
+            if (topic.name().equals(Clients.REPARTITION)) {
+                ledger.checkBacklog(point, original, restored);
+            }
             Ledger.checkOffsets(point, restored.endOffset(), original);
             restoredRecords += restored.records().size();
         }

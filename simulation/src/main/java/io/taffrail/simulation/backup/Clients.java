@@ -58,6 +58,14 @@ final class Clients {
     static final String EVENTS = "events";
     static final String TABLE = "table";
 
+    /** The positions of a source, as in Kafka Connect. */
+    static final String OFFSETS = "offsets";
+
+    /** Its consumer purges it, as in Kafka Streams. */
+    static final String REPARTITION = "repartition";
+
+    static final List<String> TOPICS = List.of(EVENTS, TABLE, OFFSETS, REPARTITION);
+
     private static final String GROUP = "group";
     private static final String QUEUE = "queue";
     private static final String TRANSACTIONAL_ID = "transactions";
@@ -68,6 +76,7 @@ final class Clients {
     private final Random random;
     private final Connections connections;
     private final Router router;
+    private final List<Write> backlog = new ArrayList<>();
     private @Nullable Write lastAcknowledged;
 
     Clients(Site site, Ledger ledger, Random random) {
@@ -78,11 +87,15 @@ final class Clients {
         this.router = new Router(connections, site.newRun(1_000));
     }
 
+    static boolean isCompacted(String topic) {
+        return topic.equals(TABLE) || topic.equals(OFFSETS);
+    }
+
     void createTopic(String name) {
         Map<String, String> settings =
                 new TreeMap<>(Map.of("min.insync.replicas", "2", "segment.ms", "300"));
         settings.putAll(
-                name.equals(TABLE)
+                isCompacted(name)
                         ? Map.of(
                                 "cleanup.policy",
                                 "compact",
@@ -90,7 +103,9 @@ final class Clients {
                                 "0.01",
                                 "delete.retention.ms",
                                 Integer.toString(300 + random.nextInt(2_000)))
-                        : Map.of("retention.ms", random.nextBoolean() ? "-1" : "3000"));
+                        : Map.of(
+                                "retention.ms",
+                                name.equals(REPARTITION) || random.nextBoolean() ? "-1" : "3000"));
         while (site.image().topic(name) == null) {
             attempt(() -> {
                 router.metadata();
@@ -125,24 +140,53 @@ final class Clients {
 
     /** Writes a record, and sometimes moves a position past an earlier one. */
     void write() {
-        attempt(() -> {
-            Write write = next();
-            write.onCommitting();
-            produce(write, MemoryRecords.withRecords(Compression.NONE, recordOf(write)), null);
-            write.onAcknowledged(site.clock.nanoTime());
-            lastAcknowledged = write;
-        });
+        attempt(() -> lastAcknowledged = send(next()));
         Write read = lastAcknowledged;
         if (read != null && random.nextInt(6) == 0) {
             Mark mark =
                     random.nextInt(12) == 0 && read.partition.topic().equals(EVENTS)
                             ? Mark.LOG_START
                             : random.nextBoolean() ? Mark.GROUP : Mark.QUEUE;
-            long offset = read.offset() + 1;
-            boolean isMoved = attempt(() -> move(mark, read.partition, offset));
-            ledger.onMoved(
-                    mark, read.partition, offset, isMoved ? site.clock.nanoTime() : Ledger.NEVER);
+            movePast(mark, read);
         }
+    }
+
+    /** Writes a row, and then the position after it. */
+    void importRow() {
+        attempt(() -> {
+            Write row = send(next());
+            Write position = next(OFFSETS, false);
+            position.covered.add(row);
+            send(position);
+        });
+    }
+
+    /** Adds to a backlog, and sometimes commits and purges its older part. */
+    void process() {
+        attempt(() -> backlog.add(send(next(REPARTITION, false))));
+        if (backlog.size() > 2 && random.nextInt(4) == 0) {
+            List<Write> processed = backlog.subList(0, 1 + random.nextInt(backlog.size()));
+            Write last = processed.getLast();
+            processed.clear();
+            if (movePast(Mark.GROUP, last)) {
+                movePast(Mark.LOG_START, last);
+            }
+        }
+    }
+
+    private Write send(Write write) throws IOException {
+        write.onCommitting();
+        produce(write, MemoryRecords.withRecords(Compression.NONE, recordOf(write)), null);
+        write.onAcknowledged(site.clock.nanoTime());
+        return write;
+    }
+
+    private boolean movePast(Mark mark, Write read) {
+        long offset = read.offset() + 1;
+        boolean isMoved = attempt(() -> move(mark, read.partition, offset));
+        ledger.onMoved(
+                mark, read.partition, offset, isMoved ? site.clock.nanoTime() : Ledger.NEVER);
+        return isMoved;
     }
 
     private void move(Mark mark, PartitionRef partition, long offset) throws IOException {
@@ -192,7 +236,12 @@ final class Clients {
             require(producer.errorCode() == 0);
             List<Write> writes = new ArrayList<>();
             for (int i = random.nextInt(3); i >= 0; i--) {
-                Write write = next();
+                // A position can be appended before the rows of its transaction.
+                Write write =
+                        writes.isEmpty() && random.nextBoolean() ? next(OFFSETS, false) : next();
+                if (!writes.isEmpty() && writes.getFirst().partition.topic().equals(OFFSETS)) {
+                    writes.getFirst().covered.add(write);
+                }
                 int sequence =
                         (int)
                                 writes.stream()
@@ -228,14 +277,18 @@ final class Clients {
     }
 
     private Write next() throws IOException {
-        TopicImage topic = site.image().topic(random.nextBoolean() ? EVENTS : TABLE);
+        return next(random.nextBoolean() ? EVENTS : TABLE, random.nextInt(4) == 0);
+    }
+
+    private Write next(String name, boolean isTombstone) throws IOException {
+        TopicImage topic = site.image().topic(name);
         require(topic != null);
         List<PartitionRef> partitions = PartitionRef.allOf(Objects.requireNonNull(topic));
         // Some keys are rarely written, so that an old value stays the latest.
         return ledger.begin(
                 partitions.get(random.nextInt(partitions.size())),
                 "key-" + random.nextInt(random.nextInt(4) == 0 ? 4 * KEYS : KEYS),
-                random.nextInt(4) == 0);
+                isTombstone);
     }
 
     private SimpleRecord recordOf(Write write) {

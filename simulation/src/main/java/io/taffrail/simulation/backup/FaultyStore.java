@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A view of a bucket whose calls are slow, fail, lose their response, or take effect late. */
@@ -71,16 +72,21 @@ final class FaultyStore implements ObjectStore {
 
     /** Like a paged listing, it reads two parts at different times. */
     @Override
-    public SortedMap<String, Long> list(String prefix) throws IOException {
-        SortedMap<String, Long> sizes = new TreeMap<>();
+    public void list(String prefix, String after, ObjLongConsumer<String> visitor)
+            throws IOException {
+        String start = after.isEmpty() ? prefix : after + Character.MIN_VALUE;
         String end = prefix + Character.MAX_VALUE;
-        List<String> keys = List.copyOf(objects.subMap(prefix, end).keySet());
-        String middle = keys.isEmpty() ? prefix : keys.get(random.nextInt(keys.size()));
+        List<String> keys = List.copyOf(objects.subMap(start, end).keySet());
+        String middle = keys.isEmpty() ? start : keys.get(random.nextInt(keys.size()));
+        listPage(start, middle, visitor);
+        listPage(middle, end, visitor);
+    }
+
+    private void listPage(String start, String end, ObjLongConsumer<String> visitor)
+            throws IOException {
         begin();
-        objects.subMap(prefix, middle).forEach((key, bytes) -> sizes.put(key, (long) bytes.length));
-        begin();
-        objects.subMap(middle, end).forEach((key, bytes) -> sizes.put(key, (long) bytes.length));
-        return sizes;
+        new TreeMap<>(objects.subMap(start, end))
+                .forEach((key, bytes) -> visitor.accept(key, bytes.length));
     }
 
     private void begin() throws IOException {

@@ -25,6 +25,10 @@ final class Ledger {
         final PartitionRef partition;
         final String key;
         final boolean isTombstone;
+
+        /** If it is a position: the records that a restored source would not write again. */
+        final List<Write> covered = new ArrayList<>();
+
         private long offset = -1;
         private long acknowledgedNs = NEVER;
         private boolean mayBeCommitted;
@@ -188,6 +192,45 @@ final class Ledger {
             throw new Violation(
                     "backup %s has %s %d in %s, which ends at %d; %d was acknowledged",
                     point.manifest().id(), mark, offset, partition, restored.endOffset(), due);
+        }
+    }
+
+    /** Returns how many records the restored positions cover. */
+    int checkSources(Point point, Map<PartitionRef, Restored> all) {
+        if (point.manifest().warnings().stream()
+                .anyMatch(each -> each.contains("--position-topics"))) {
+            return 0;
+        }
+        List<Write> covered =
+                all.values().stream()
+                        .flatMap(restored -> restored.records().values().stream())
+                        .flatMap(number ->
+                                Objects.requireNonNull(writes.get(number)).covered.stream())
+                        .toList();
+        for (Write write : covered) {
+            Restored restored = all.get(write.partition);
+            if (restored != null && write.offset >= restored.endOffset()) {
+                throw new Violation(
+                        "backup %s has a position after %s, which it lacks",
+                        point.manifest().id(), write);
+            }
+            if (restored != null && write.partition.topic().equals(Clients.TABLE)) {
+                checkKey(point, write, restored);
+            }
+        }
+        return covered.size();
+    }
+
+    /** The application purges only what it has committed, so its backlog must be restored. */
+    void checkBacklog(Point point, PartitionRef partition, Restored restored) {
+        long committed = restored.marks().getOrDefault(Mark.GROUP, 0L);
+        long start = restored.marks().getOrDefault(Mark.LOG_START, 0L);
+        // A commit that timed out can arrive after a later one.
+        if (committed < start
+                && !positions.contains(new Position(Mark.GROUP, partition, committed, NEVER))) {
+            throw new Violation(
+                    "backup %s has the group at %d, but %s starts at %d",
+                    point.manifest().id(), committed, partition, start);
         }
     }
 

@@ -100,7 +100,15 @@ final class Site implements AutoCloseable {
                 clock,
                 sleeper,
                 new Random(random.nextLong()),
-                new Limits(1, objectBytes, 10_000, 30_000, random.nextInt(300), 0));
+                new Limits(
+                        1,
+                        objectBytes,
+                        2 + random.nextInt(6),
+                        random.nextInt(40),
+                        10_000,
+                        30_000,
+                        random.nextInt(300),
+                        0));
     }
 
     /** The sockets of a new client. */

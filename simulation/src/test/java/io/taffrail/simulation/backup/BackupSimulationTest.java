@@ -36,7 +36,10 @@ class BackupSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a deletion ignores other backups, backup.Deletion, keep, NOTHING",
+        "a deletion ignores other backups, backup.NeededObjects, readManifests, NOTHING",
+        "a deletion ignores indexes, backup.NeededObjects, addIndex, NOTHING",
+        "a purge overtakes the copy, backup.Snapshot, checkStart, NOTHING",
+        "compaction overtakes the copy of positions, backup.Snapshot, checkEnd, NOTHING",
         "compaction goes unnoticed, backup.LogScan, checkAndFindCompaction, NOTHING",
         "the last request of a restore is not sent, backup.PartitionRestore, flush, NOTHING",
         "deleted records return, backup.api.Logs, deleteBefore, NOTHING",
@@ -59,6 +62,7 @@ class BackupSimulationTest {
         assertThat(tallies.stream().mapToInt(Tally::restoredRecords).sum()).isPositive();
         if (Seeds.areAllRun()) {
             assertThat(tallies.stream().mapToInt(Tally::crashes).sum()).isPositive();
+            assertThat(tallies.stream().mapToInt(Tally::coveredRecords).sum()).isPositive();
             assertThat(tallies.stream().mapToInt(Tally::deletedObjects).sum()).isPositive();
         }
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.taffrail.backup.Backup;
+import io.taffrail.backup.BackupOptions;
 import io.taffrail.backup.Manifest;
 import io.taffrail.backup.Repository;
 import io.taffrail.backup.Secrets;
@@ -16,8 +17,13 @@ import io.taffrail.backup.run.Run;
 import io.taffrail.backup.store.DirectoryStore;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.standalone.SecuredNode;
+import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.TaffrailCommand;
+import io.taffrail.standalone.UpOptions;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -384,14 +391,58 @@ class BackupTest {
                                     cluster,
                                     repository,
                                     Secrets.of("a key of more than sixteen characters"),
+                                    BackupOptions.of(false),
                                     run)
-                            .create(false);
+                            .create(_ -> {});
 
             assertThat(created.offsets())
                     .filteredOn(each -> each.group().equals("billing"))
                     .extracting(Manifest.GroupOffset::offset)
                     .containsExactly(2L);
         }
+    }
+
+    @Test
+    @Order(9)
+    void aRestoreIntoAClusterWithoutSecurityWarns() throws Exception {
+        try (Standalone open =
+                Standalone.start(
+                        new UpOptions(directory.resolve("open"), 0, 0, "127.0.0.1", Map.of()))) {
+            String[] restore =
+                    command(
+                            "restore",
+                            "--topic",
+                            "old",
+                            "--dry-run",
+                            "-b",
+                            open.bootstrapServers());
+
+            assertThat(warningsOf(() -> TaffrailCommand.run(restore)))
+                    .contains("had authentication and authorization, which this one lacks");
+        }
+        assertThat(
+                        warningsOf(() ->
+                                site.run(
+                                        command(
+                                                "restore",
+                                                "--topic",
+                                                "old",
+                                                "--as",
+                                                "secured",
+                                                "--dry-run"))))
+                .doesNotContain("lacks");
+    }
+
+    private static String warningsOf(Callable<?> command) throws Exception {
+        var printed = new ByteArrayOutputStream();
+        PrintStream before = System.err;
+        try (var err = new PrintStream(printed, true, StandardCharsets.UTF_8)) {
+            System.setErr(err);
+            command.call();
+        } finally {
+            System.setErr(before);
+        }
+        return printed.toString(StandardCharsets.UTF_8);
     }
 
     /** Replaces the node when a backup reaches a phase. The new node has another port. */

@@ -23,13 +23,13 @@ import org.apache.kafka.connect.util.SharedTopicAdmin;
  * A Kafka Connect worker in distributed mode, assembled as in Kafka's own main class but without
  * the HTTP server. All its state is in its three compacted topics.
  */
-final class ConnectWorker implements AutoCloseable {
+public final class ConnectWorker implements AutoCloseable {
 
     private static final long PATIENCE_S = 60;
 
     private final DistributedHerder herder;
 
-    ConnectWorker(String bootstrapServers) {
+    public ConnectWorker(String bootstrapServers) {
         Map<String, String> settings = settings(bootstrapServers);
         var plugins = new Plugins(settings);
         plugins.compareAndSwapWithDelegatingLoader();
@@ -88,7 +88,7 @@ final class ConnectWorker implements AutoCloseable {
     }
 
     /** Creates the connector once this worker is the leader. */
-    void create(String connector, Map<String, String> settings) throws Exception {
+    public void create(String connector, Map<String, String> settings) throws Exception {
         var created = new CompletableFuture<Object>();
         Map<String, String> named = new HashMap<>(settings);
         named.put("name", connector);

@@ -13,7 +13,7 @@ import org.apache.kafka.connect.source.SourceTask;
 /** Writes 0, 1, 2 … to a topic. Its position is stored only in Connect's own topics. */
 public final class CountingConnector extends SourceConnector {
 
-    static final String TOPIC = "topic";
+    public static final String TOPIC = "topic";
 
     private static final String VERSION = "1";
 
@@ -71,7 +71,14 @@ public final class CountingConnector extends SourceConnector {
             long number = next++;
             return List.of(
                     new SourceRecord(
-                            SOURCE, Map.of(NEXT, next), topic, 0, Schema.INT64_SCHEMA, number));
+                            SOURCE,
+                            Map.of(NEXT, next),
+                            topic,
+                            0,
+                            Schema.INT64_SCHEMA,
+                            number,
+                            Schema.INT64_SCHEMA,
+                            number));
         }
 
         @Override
