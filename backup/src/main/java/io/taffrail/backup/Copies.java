@@ -76,7 +76,12 @@ final class Copies {
     /** A log that was compacted since its last copy is copied again. */
     private Partition withoutErasedValues(PartitionRef partition, boolean isCompacted) {
         Partition earlier = copyOf(partition);
-        long compactedMs = isCompacted ? logs.compactedMs(partition) : 0;
+        if (!isCompacted) {
+            return earlier;
+        }
+        // A broker reports only the logs that it has opened, which a fetch does.
+        logs.fetch(partition, 0, -1, 0);
+        long compactedMs = logs.compactedMs(partition);
         return compactedMs == 0 || compactedMs == earlier.compactedMs()
                 ? earlier
                 : Partition.empty(compactedMs);
