@@ -72,7 +72,7 @@ const COLUMNS: Column<Topic>[] = [
 
 /** For an idle topic, a zero would only be noise. */
 function quiet(value: number, format: (value: number) => string) {
-  return value < 0.05 ? <span className="soft">–</span> : format(value);
+  return value < 0.05 ? <span className="soft">0</span> : format(value);
 }
 
 export function Topics() {
