@@ -115,6 +115,8 @@ final class SubscriptionSender {
      */
     private int send(Cursor cursor, FetchedChunk chunk, EncodedRecords records, int from, int to)
             throws IOException {
+        // The sink reads the resume token from the cursor. `sent` moves it back to what was
+        // accepted.
         subscription.moveTo(cursor, chunk.offsetOrEnd(to));
         int end = sink.records(chunk, records, from, to, subscription);
         int bytes = records.length(from, end);
