@@ -4,29 +4,20 @@ import io.taffrail.gateway.delivery.DeliveryPolicy.Request;
 
 /**
  * How many requests a webhook may have in flight. A receiver also processes the requests that time
- * out, and their retries are duplicates. The limit therefore grows only if the receiver would
- * respond in time even with one request at a time, or if it appears to work in parallel.
+ * out, and their retries are duplicates. Timeouts are therefore paid for with deliveries before the
+ * limit grows again.
  */
 final class Concurrency {
     private static final int AT_START = 4;
-
-    /** Keeps duplicates rare if a receiver only appears to work in parallel. */
-    private static final int DELIVERIES_AFTER_OVERLOAD = 100;
-
-    /** Consecutive timeouts are probably duplicates. Each delays growth by this many deliveries. */
-    private static final int DELIVERIES_PER_TIMEOUT = 40;
+    private static final int DELIVERIES_PER_TIMEOUT = 50;
+    private static final int DELIVERIES_OWED_MAX = 1_000;
 
     private final int max;
     private final long durationNsMax;
     private int limit;
-    private long fastestNs = Long.MAX_VALUE;
-    private int deliveriesToAwait;
+    private int slowResponses;
     private int deliveriesOwed;
     private int timeoutsInARow;
-    private long fastestDeliveryNs = Long.MAX_VALUE;
-
-    /** Whether responses were getting slow. Timeouts that come without that are an outage. */
-    private boolean isQueueing;
 
     Concurrency(int max, long timeoutMs) {
         this.max = max;
@@ -43,44 +34,33 @@ final class Concurrency {
     }
 
     void onResponse(Request request, Attempt attempt) {
-        long durationNs = attempt.durationNs();
-        // Waiting for other requests cannot explain such a difference, so the fastest was an
-        // exception.
-        boolean wasException = fastestNs < durationNs / 2 / request.inFlight();
-        fastestNs = wasException ? durationNs : Math.min(fastestNs, durationNs);
         if (attempt.outcome() == AttemptOutcome.DELIVERED) {
-            deliveriesToAwait = Math.max(0, deliveriesToAwait - 1);
             timeoutsInARow = 0;
-            fastestDeliveryNs = Math.min(fastestDeliveryNs, durationNs);
-            isQueueing = durationNs > Math.max(durationNsMax / 2, 2 * fastestDeliveryNs);
             deliveriesOwed = Math.max(0, deliveriesOwed - 1);
         }
-        if (deliveriesOwed > DELIVERIES_PER_TIMEOUT) {
-            return;
-        }
-        boolean isSafeIfSerial = durationNs / request.inFlight() * (limit + 1) <= durationNsMax;
-        // A response says little about more than twice the load that it was measured under.
-        boolean appearsParallel = durationNs <= fastestNs * 3 / 2 && limit < 2 * request.inFlight();
-        if (isSafeIfSerial || (appearsParallel && deliveriesToAwait == 0)) {
+        boolean isSafeIfSerial =
+                attempt.durationNs() / request.inFlight() * (limit + 1) <= durationNsMax;
+        if (isSafeIfSerial
+                ? deliveriesOwed <= DELIVERIES_PER_TIMEOUT
+                : deliveriesOwed == 0 && ++slowResponses >= limit) {
             limit = Math.min(max, limit + 1);
+            slowResponses = 0;
         }
     }
 
     /** Requests that fail together halve the limit once. A single probe does not test it. */
-    void onUnavailable(Request request) {
-        fastestNs = Long.MAX_VALUE;
+    void onOverload(Request request, Attempt attempt) {
         if (request.limit() > 1) {
             limit = Math.min(limit, request.limit() / 2);
         }
-    }
-
-    void onNoResponse(Request request, Attempt attempt) {
-        onUnavailable(request);
-        if (request.inFlight() > 1) {
-            deliveriesToAwait = DELIVERIES_AFTER_OVERLOAD;
-            if (isQueueing && attempt.durationNs() > durationNsMax) {
-                deliveriesOwed += ++timeoutsInARow > 2 ? DELIVERIES_PER_TIMEOUT : 0;
-            }
+        if (attempt.outcome() == AttemptOutcome.OVERLOADED
+                && attempt.status() == null
+                && attempt.durationNs() > durationNsMax) {
+            // A receiver that works in parallel has occasional timeouts too.
+            deliveriesOwed =
+                    ++timeoutsInARow > 2
+                            ? Math.min(DELIVERIES_OWED_MAX, deliveriesOwed + DELIVERIES_PER_TIMEOUT)
+                            : Math.max(deliveriesOwed, DELIVERIES_PER_TIMEOUT);
         }
     }
 }

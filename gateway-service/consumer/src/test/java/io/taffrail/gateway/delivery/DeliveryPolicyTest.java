@@ -370,6 +370,89 @@ class DeliveryPolicyTest {
         });
     }
 
+    /** A rate limiter in front of an endpoint that rejects a series of records. */
+    private static IntUnaryOperator limited(
+            SimulatedWebhook webhook, int status, int intervalMs, int burst, int bad) {
+        long[] nextMs = {0};
+        return record -> {
+            if (webhook.nowMs < nextMs[0] - (long) burst * intervalMs) {
+                return status;
+            }
+            nextMs[0] = Math.max(nextMs[0], webhook.nowMs) + intervalMs;
+            return record >= 100 && record < 100 + bad ? 400 : 204;
+        };
+    }
+
+    @Test
+    void retriesLeaveHalfOfWhatRemainsOfARateLimitAfter5000FirstAttempts() {
+        forSeeds(
+                10,
+                random -> {
+                    var webhook = SimulatedWebhook.steady(random, 30_000, 0, 50);
+
+                    webhook.runFor(
+                            1_800_000,
+                            limited(webhook, any(random, List.of(429, 503)), 100, 10, 5_000));
+
+                    assertThat(webhook.accepted.size()).isGreaterThan((18_000 - 5_000) / 2);
+                });
+    }
+
+    /** First attempts use the rate limit whether or not their records are valid. */
+    @Test
+    void behindARateLimitGoodRecordsTakeAtMostTwiceAsLongAsIfAllWereValid() {
+        forSeeds(
+                30,
+                random -> {
+                    int status = any(random, List.of(429, 503));
+                    int intervalMs = any(random, List.of(1, 10, 100, 1_000, 10_000));
+                    // A retry can wait for 12 hours, in which retries get 4 hours of the rate
+                    // limit.
+                    int bad = Math.min(badCount(random), 4 * 3_600_000 / intervalMs);
+                    int burst = any(random, List.of(0, 5, 100));
+                    var valid = SimulatedWebhook.steady(random, bad + 10_000, 0, 50);
+                    var mixed = SimulatedWebhook.steady(random, bad + 10_000, 0, 50);
+                    IntUnaryOperator accepting = limited(valid, status, intervalMs, burst, 0);
+                    IntUnaryOperator rejecting = limited(mixed, status, intervalMs, burst, bad);
+
+                    for (int good = 1_000; good <= 5_000; good += 1_000) {
+                        while (valid.accepted.size() < bad + good) {
+                            valid.runFor(100L * intervalMs, accepting);
+                        }
+                        mixed.runFor(2 * valid.nowMs - mixed.nowMs, rejecting);
+
+                        assertThat(mixed.accepted.size())
+                                .as("beside %d at %d ms with a burst of %d", bad, intervalMs, burst)
+                                .isGreaterThanOrEqualTo(good);
+                    }
+                });
+    }
+
+    @Test
+    void anUnevenReceiverThatHandlesOneRequestAtATimeGetsFewDuplicates() {
+        forSeeds(random -> {
+            var webhook = SimulatedWebhook.steady(random, 2_000, 0, 1);
+            int meanMs = any(random, List.of(100, 500, 1_000, 2_000, 4_000));
+            long[] busyUntilMs = {0};
+            webhook.responseMs =
+                    () -> {
+                        busyUntilMs[0] =
+                                Math.max(busyUntilMs[0], webhook.nowMs)
+                                        + Math.clamp(
+                                                (long) (meanMs * random.nextExponential()),
+                                                1,
+                                                14_000);
+                        return busyUntilMs[0] - webhook.nowMs;
+                    };
+
+            webhook.runToEnd(_ -> 204);
+
+            assertThat(webhook.requestTimes.size())
+                    .as("requests at %d ms", meanMs)
+                    .isLessThan(2_200);
+        });
+    }
+
     @Test
     void oneFastResponseDoesNotHoldBackASlowReceiverThatWorksInParallel() {
         forSeeds(random -> {
@@ -403,11 +486,42 @@ class DeliveryPolicyTest {
     @Test
     void probesGetPastASeriesOfRecordsThatCauseErrors() {
         forSeeds(random -> {
-            var webhook = new SimulatedWebhook(random, 400, 400);
-            webhook.runFor(3_600_000, record -> record < 300 ? 500 : 204);
+            for (int bad : List.of(badCount(random), any(random, List.of(1_000, 10_000)))) {
+                var webhook = new SimulatedWebhook(random, bad + 100, bad + 100);
+                for (int minute = 0; minute < 60 && webhook.accepted.size() < 100; minute++) {
+                    webhook.runFor(60_000, record -> record >= 0 && record < bad ? 500 : 204);
+                }
 
-            assertThat(webhook.accepted).hasSize(100);
+                assertThat(webhook.accepted.size()).as("accepted behind %d", bad).isEqualTo(100);
+            }
         });
+    }
+
+    @Test
+    void theRetriesOfASeriesOfErrorsDoNotStopTheWebhookAgain() {
+        forSeeds(
+                5,
+                random -> {
+                    int bad = any(random, List.of(1_000, 10_000));
+                    var webhook = SimulatedWebhook.steady(random, 110_000, 100, 200);
+                    long[] lagMsMax = {0};
+                    webhook.runFor(
+                            11_000_000,
+                            record -> {
+                                if (record >= 100 && record < 100 + bad) {
+                                    return 500;
+                                }
+                                if (record >= 36_000) {
+                                    lagMsMax[0] =
+                                            Math.max(lagMsMax[0], webhook.nowMs - record * 100L);
+                                }
+                                return 204;
+                            });
+
+                    assertThat(lagMsMax[0]).as("lag after the first hour").isLessThan(10_000);
+                    assertThat(webhook.deadLettered.size()).isEqualTo(bad);
+                    assertThat(webhook.accepted.size()).isGreaterThan(109_990 - bad);
+                });
     }
 
     @Test
@@ -463,13 +577,15 @@ class DeliveryPolicyTest {
     @Test
     void anEndpointThatAcceptsOnlyChecksCostsOneRecordPerAgeLimit() {
         forSeeds(random -> {
-            var webhook = new SimulatedWebhook(random, 100, 1 + random.nextInt(100));
+            for (int status : List.of(500, 502)) {
+                var webhook = new SimulatedWebhook(random, 100, 1 + random.nextInt(100));
 
-            webhook.runFor(
-                    5 * webhook.retries.ageLimitMs(),
-                    record -> record == SimulatedWebhook.CHECK ? 204 : 502);
+                webhook.runFor(
+                        5 * webhook.retries.ageLimitMs(),
+                        record -> record == SimulatedWebhook.CHECK ? 204 : status);
 
-            assertThat(webhook.deadLettered).hasSizeLessThan(5);
+                assertThat(webhook.deadLettered).as("after %d", status).hasSizeLessThan(5);
+            }
         });
     }
 
