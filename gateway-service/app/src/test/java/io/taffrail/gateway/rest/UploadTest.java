@@ -305,6 +305,31 @@ class UploadTest {
         assertThat(http.post(url + "/records?mode=array", "[1]").statusCode()).isEqualTo(200);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "/topics/%s/records?mode=array | application/json | [1",
+                "/topics/%s/records?mode=record | application/x-ndjson | {oops",
+                "/topics/%s/records | application/cloudevents-batch+json | [{}]",
+                "/topics/%s/records | application/cloudevents+json | {}",
+                "/topics/%s/records?partition=first | text/plain | a",
+                "/topics/%s/records?acks=some | text/plain | a",
+                "/topics/%s | application/vnd.kafka.json.v2+json | {\"records\":[1]}",
+                "/topics/%s | application/vnd.kafka.avro.v2+json | {\"value_schema\":\"{\",\"records\":[{}]}",
+                "/v3/clusters/local/topics/%s/records:batch | application/json | {}"
+            })
+    void anInvalidRequestCreatesNoTopic(String route, String type, String body) throws Exception {
+        String url = route.formatted("never-created");
+
+        assertThat(http.post(url, body, "Content-Type", type).statusCode()).isIn(400, 422);
+        assertThat(http.post(url, body, "Content-Type", type, "Idempotency-Key", "k").statusCode())
+                .isIn(400, 422);
+
+        assertThat(http.get("/topics/never-created/records").statusCode()).isEqualTo(404);
+    }
+
     @Test
     void theElementsOfAnArrayAreValuesWithTheOptionsOfTheRequest() throws Exception {
         for (int attempt = 0; attempt < 2; attempt++) {

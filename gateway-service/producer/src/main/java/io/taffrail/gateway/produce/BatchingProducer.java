@@ -165,6 +165,11 @@ public final class BatchingProducer {
         return forms.of(topic);
     }
 
+    /** The form that a topic would have if it were created now. */
+    public CallResult<RecordForm> formOfNew(String topic) {
+        return forms.ofNew(topic);
+    }
+
     /** For one batch, or null if the topic's keys need no lookup. */
     public @Nullable StableKeys stableKeys(TopicImage topic, RecordForm form) {
         KeyVersions versions = form.keyVersions();
@@ -226,7 +231,7 @@ public final class BatchingProducer {
         long bytes =
                 stored instanceof CallResult.Success<Write>(var it) ? it.record().batchBytes() : 0;
         return bytes > recordBytesMax
-                ? CallResult.failure(tooLarge(topic, bytes, recordBytesMax))
+                ? CallResult.failure(tooLarge(topic.name(), bytes, recordBytesMax))
                 : stored;
     }
 
@@ -357,13 +362,13 @@ public final class BatchingProducer {
     }
 
     /** The rejection of a record that is too large for its topic. */
-    public static Rejection tooLarge(TopicImage topic, long weight, int limit) {
+    public static Rejection tooLarge(String topic, long weight, int limit) {
         return new Rejection(
                 ErrorCode.MESSAGE_TOO_LARGE,
                 "the record has "
                         + weight
                         + " bytes, but topic "
-                        + topic.name()
+                        + topic
                         + " accepts at most "
                         + limit
                         + ": send a smaller record, or increase the topic's max.message.bytes (and segment.bytes, if lower)");

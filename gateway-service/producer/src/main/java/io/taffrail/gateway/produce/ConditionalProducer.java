@@ -71,7 +71,8 @@ public final class ConditionalProducer {
             AppendCondition condition) {
         Rejection rejection = form.denial(sender, record);
         if (rejection == null && record.batchBytes() > recordBytesMax) {
-            rejection = BatchingProducer.tooLarge(topic, record.batchBytes(), recordBytesMax);
+            rejection =
+                    BatchingProducer.tooLarge(topic.name(), record.batchBytes(), recordBytesMax);
         }
         if (rejection != null) {
             return CompletableFuture.completedFuture(CallResult.failure(rejection));

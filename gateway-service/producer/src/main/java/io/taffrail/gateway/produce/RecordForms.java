@@ -80,6 +80,12 @@ final class RecordForms {
         return last.form();
     }
 
+    /** Not cached, because the topic may never be created. */
+    CallResult<RecordForm> ofNew(String topic) {
+        schemas.catchUp();
+        return find(topic, needs.apply(topic), isCompacted.test(topic));
+    }
+
     private CallResult<RecordForm> find(String topic, SchemaRequirements now, boolean isTable) {
         TopicSubjects subjects = TopicSubjects.of(topic);
         CallResult<Optional<KnownSchema>> key = schemas.latest(subjects.key());

@@ -14,7 +14,7 @@ import io.taffrail.gateway.rest.write.RecordSource;
 import io.taffrail.gateway.rest.write.RequestKey;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.WritePipeline;
-import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.gateway.rest.write.WriteTarget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ final class RecordBatch {
             WritePipeline pipeline,
             HttpCall call,
             @Nullable RequestKey key,
-            TopicImage topic,
+            WriteTarget topic,
             RecordReports reports)
             throws IOException, InterruptedException {
         List<Entry> sent =
@@ -70,7 +70,7 @@ final class RecordBatch {
                 pipeline.write(
                         call,
                         key,
-                        () -> topic,
+                        topic,
                         () -> RecordSource.of(sent.stream().map(RecordBatch::record).toList()),
                         ProduceAcks.ALL,
                         true)) {

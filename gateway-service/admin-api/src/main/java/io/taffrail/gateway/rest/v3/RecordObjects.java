@@ -12,8 +12,8 @@ import io.taffrail.gateway.rest.write.RequestKey;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.StreamWriter;
 import io.taffrail.gateway.rest.write.WritePipeline;
+import io.taffrail.gateway.rest.write.WriteTarget;
 import io.taffrail.gateway.transaction.AtomicWriteValidator;
-import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -44,7 +44,7 @@ record RecordObjects(
     }
 
     /** Writes all objects or none, and returns their reports in the format of a stream. */
-    byte[] writeOnce(HttpCall call, RequestKey key, TopicImage topic, byte[] body)
+    byte[] writeOnce(HttpCall call, RequestKey key, WriteTarget topic, byte[] body)
             throws IOException, InterruptedException {
         List<RecordBody> records = new ArrayList<>();
         ProblemException invalid = readAll(body, records);
@@ -53,7 +53,7 @@ record RecordObjects(
                 pipeline.write(
                         call,
                         key,
-                        () -> topic,
+                        topic,
                         () -> {
                             if (invalid != null) {
                                 throw invalid;

@@ -13,6 +13,7 @@ import io.taffrail.gateway.rest.write.RequestKey;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.ResultTiming;
 import io.taffrail.gateway.rest.write.WritePipeline;
+import io.taffrail.gateway.rest.write.WriteTarget;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -59,14 +60,20 @@ public final class RecordsController {
             throws IOException, InterruptedException {
         requireJson(request);
         var call = new HttpCall(request, response);
-        TopicImage topic = topic(clusterId, topicName);
+        WriteTarget topic = target(clusterId, topicName);
         var reports = new RecordReports(clusterId, topicName);
         var records = new RecordObjects(pipeline, schemas(topic), reports, clock);
         RequestKey key = RequestKey.of(call);
         if (key == null) {
             try (var text = TextBody.open(request)) {
                 pipeline.stream(
-                        call, topic, ProduceAcks.ALL, ResultTiming.STREAM, reports, records, text);
+                        call,
+                        topic.get(),
+                        ProduceAcks.ALL,
+                        ResultTiming.STREAM,
+                        reports,
+                        records,
+                        text);
             }
             return;
         }
@@ -86,7 +93,7 @@ public final class RecordsController {
             @PathVariable("topic") String topicName)
             throws IOException, InterruptedException {
         requireJson(request);
-        TopicImage topic = topic(clusterId, topicName);
+        WriteTarget topic = target(clusterId, topicName);
         var call = new HttpCall(request, response);
         RequestKey key = RequestKey.of(call);
         byte[] results;
@@ -106,8 +113,13 @@ public final class RecordsController {
         call.send(207, "application/json", results, results.length);
     }
 
-    private TopicImage topic(String clusterId, String name) {
+    private WriteTarget target(String clusterId, String name) {
         cluster.image(clusterId);
+        return new WriteTarget(pipeline.topics(), name, cluster.caller(), () -> topic(name))
+                .checked();
+    }
+
+    private TopicImage topic(String name) {
         return switch (pipeline.topics().findOrCreate(name, cluster.caller())) {
             case CallResult.Success<TopicImage>(TopicImage topic) -> topic;
             case CallResult.Failure<TopicImage>(Rejection why) ->
@@ -115,8 +127,8 @@ public final class RecordsController {
         };
     }
 
-    private RequestSchemas schemas(TopicImage topic) {
-        return new RequestSchemas(schemas, topic.name(), cluster.caller());
+    private RequestSchemas schemas(WriteTarget topic) {
+        return new RequestSchemas(schemas, topic, cluster.caller());
     }
 
     private static void requireJson(HttpServletRequest request) {

@@ -22,6 +22,7 @@ import io.taffrail.gateway.rest.write.RecordSource;
 import io.taffrail.gateway.rest.write.RequestKey;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.WritePipeline;
+import io.taffrail.gateway.rest.write.WriteTarget;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -63,7 +64,12 @@ public final class ProxyProduce {
         ProxySchemas ofRecords;
         try (Body body = pipeline.bodies().readElements(call.request())) {
             long nowMs = clock.nowMs();
-            Supplier<TopicImage> topic = () -> topic(call, topicName, partition);
+            var topic =
+                    new WriteTarget(
+                            pipeline.topics(),
+                            topicName,
+                            call.caller(),
+                            () -> topic(call, topicName, partition));
             ofRecords = schemas(call, body.bytes(), format, topic);
             var form = new Form(format, ofRecords, partition, nowMs);
             Supplier<RecordSource> records = () -> records(body.bytes(), form, topicName);
@@ -84,13 +90,11 @@ public final class ProxyProduce {
     /** The encoding and partition of a request's records. */
     private record Form(DataFormat format, ProxySchemas schemas, int partition, long nowMs) {}
 
-    /** No schema is registered for a topic that does not exist. */
-    private ProxySchemas schemas(
-            HttpCall call, byte[] body, DataFormat format, Supplier<TopicImage> topic) {
+    private ProxySchemas schemas(HttpCall call, byte[] body, DataFormat format, WriteTarget topic) {
         if (!format.needsSchema() || recordsArray(body) == null) {
             return ProxySchemas.NONE;
         }
-        var named = new RequestSchemas(schemas, topic.get().name(), call.caller());
+        var named = new RequestSchemas(schemas, topic.checked(), call.caller());
         return ProxySchemas.of(body, format, named);
     }
 

@@ -19,7 +19,6 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -91,7 +90,7 @@ public final class ProduceEndpoint {
             preview(call, topicName);
             return;
         }
-        Target target = new Target(call, topicName);
+        WriteTarget target = target(call, topicName);
         RequestKey key = key(call);
         if (CsvRows.isRequested(call)) {
             var rows = new CsvRows(call, schemas, topicName, topics.recordBytesMax(topicName));
@@ -99,26 +98,24 @@ public final class ProduceEndpoint {
         } else if (EventRequest.isBatch(call)) {
             BatchResponse.send(call, events(call, target, key), Set.of());
         } else if (isEvent) {
-            TopicImage topic = target.get();
             boolean isText = EventRequest.isStructured(call);
             try (Body body =
                     isText ? bodies.readText(call.request()) : bodies.read(call.request())) {
                 fingerprintBody(key, body);
                 single(
                         call,
-                        topic,
-                        EventRequest.event(call, body.bytes(), clock.nowMs(), isDataOnly(topic)),
+                        target,
+                        EventRequest.event(call, body.bytes(), clock.nowMs(), isDataOnly(target)),
                         key);
             }
         } else if (isOneValue) {
-            TopicImage topic = target.get();
             // A retried request may have been stored under an earlier size limit.
             if (key == null) {
-                requireFits(call, topic);
+                requireFits(call, target);
             }
             try (Body body = bodies.read(call.request())) {
                 fingerprintBody(key, body);
-                single(call, topic, record(call, body.bytes()), key);
+                single(call, target, record(call, body.bytes()), key);
             }
         } else if (isArray) {
             long nowMs = clock.nowMs();
@@ -140,25 +137,13 @@ public final class ProduceEndpoint {
         }
     }
 
-    /** The request's topic. A new one is created on first use, so an invalid batch leaves none. */
-    private final class Target implements Supplier<TopicImage> {
-        private final HttpCall call;
-        private final String name;
-        private @Nullable TopicImage found;
-
-        Target(HttpCall call, String name) {
-            this.call = call;
-            this.name = name;
-            this.found = topics.wouldCreate(name, call.caller()) ? null : topic(call, name);
-        }
-
-        @Override
-        public TopicImage get() {
-            if (found == null) {
-                found = topic(call, name);
-            }
-            return found;
-        }
+    private WriteTarget target(HttpCall call, String name) {
+        return new WriteTarget(
+                        topics,
+                        name,
+                        call.caller(),
+                        () -> orProblem(topics.findOrCreate(name, call.caller())))
+                .checked();
     }
 
     /** Does not create the topic. */
@@ -179,7 +164,7 @@ public final class ProduceEndpoint {
     }
 
     /** A value schema describes the event's data, regardless of the content mode. */
-    private boolean isDataOnly(TopicImage topic) {
+    private boolean isDataOnly(WriteTarget topic) {
         return pipeline.form(topic) instanceof CallResult.Success<RecordForm>(RecordForm form)
                 && form.values() != null;
     }
@@ -204,7 +189,7 @@ public final class ProduceEndpoint {
     }
 
     /** Rejects a body that is too large for the topic without buffering it. */
-    private void requireFits(HttpCall call, TopicImage topic) {
+    private void requireFits(HttpCall call, WriteTarget topic) {
         long announced = call.request().getContentLengthLong();
         boolean isCompressed = call.header("Content-Encoding") != null;
         int bytesMax = topics.recordBytesMax(topic.name());
@@ -213,7 +198,7 @@ public final class ProduceEndpoint {
         // With a schema the stored record may be much shorter.
         if (isTooLarge && !isDataOnly(topic)) {
             throw new ProblemException(
-                    Problem.of(BatchingProducer.tooLarge(topic, announced, bytesMax)));
+                    Problem.of(BatchingProducer.tooLarge(topic.name(), announced, bytesMax)));
         }
     }
 
@@ -239,14 +224,10 @@ public final class ProduceEndpoint {
         RequestKey key = key(call);
         PlanRequest.of(call.request())
                 .confirm(() -> KeyDeletions.ofTombstone(call, pipeline, topicName, tombstone));
-        single(call, topic(call, topicName), tombstone, key);
+        single(call, target(call, topicName), tombstone, key);
     }
 
-    private TopicImage topic(HttpCall call, String name) {
-        return orProblem(topics.findOrCreate(name, call.caller()));
-    }
-
-    private void single(HttpCall call, TopicImage topic, NewRecord given, @Nullable RequestKey key)
+    private void single(HttpCall call, WriteTarget topic, NewRecord given, @Nullable RequestKey key)
             throws IOException, InterruptedException {
         RecordPosition written =
                 pipeline.writeOne(
@@ -301,7 +282,8 @@ public final class ProduceEndpoint {
         return !RequestKey.isIn(call) && RequestedEncoding.of(call, schemas).areAbsent();
     }
 
-    private void lines(HttpCall call, Target topic, @Nullable RequestKey key, boolean asksForStream)
+    private void lines(
+            HttpCall call, WriteTarget topic, @Nullable RequestKey key, boolean asksForStream)
             throws IOException, InterruptedException {
         boolean isUpload =
                 asksForStream || (call.request().getContentLengthLong() < 0 && mayStream(call));
@@ -310,6 +292,7 @@ public final class ProduceEndpoint {
                     call, held(call, topic, key, bodies.holdText(call.request())), Set.of());
             return;
         }
+        ProduceAcks acks = ProduceRequest.acks(call);
         ResultTiming timing = ResultTiming.of(call, pipeline.defaultTiming());
         var parser = new LineStream(NdjsonLines.of(call), bodies.bytesMax(), clock);
         try (var text = new BufferedInputStream(TextBody.open(call.request()))) {
@@ -317,20 +300,14 @@ public final class ProduceEndpoint {
                 HeldBytes whole = bodies.holdText(call.request(), text);
                 BatchResponse.send(call, held(call, topic, key, whole), Set.of());
             } else {
-                pipeline.stream(
-                        call,
-                        topic.get(),
-                        ProduceRequest.acks(call),
-                        timing,
-                        new LineReports(),
-                        parser,
-                        text);
+                pipeline.stream(call, topic.get(), acks, timing, new LineReports(), parser, text);
             }
         }
     }
 
     /** Writes and closes a complete body of lines or record objects. */
-    private Outcomes held(HttpCall call, Target topic, @Nullable RequestKey key, HeldBytes text)
+    private Outcomes held(
+            HttpCall call, WriteTarget topic, @Nullable RequestKey key, HeldBytes text)
             throws IOException, InterruptedException {
         long nowMs = clock.nowMs();
         try (text) {
@@ -366,7 +343,7 @@ public final class ProduceEndpoint {
 
     private Outcomes text(
             HttpCall call,
-            Target topic,
+            WriteTarget topic,
             @Nullable RequestKey key,
             BiFunction<HeldBytes, Long, RecordSource> parser)
             throws IOException, InterruptedException {
@@ -379,7 +356,7 @@ public final class ProduceEndpoint {
         }
     }
 
-    private Outcomes events(HttpCall call, Target topic, @Nullable RequestKey key)
+    private Outcomes events(HttpCall call, WriteTarget topic, @Nullable RequestKey key)
             throws IOException, InterruptedException {
         long nowMs = clock.nowMs();
         try (Body body = bodies.readElements(call.request())) {
@@ -388,12 +365,15 @@ public final class ProduceEndpoint {
                     call,
                     topic,
                     key,
-                    () -> EventRequest.batch(call, body.bytes(), nowMs, isDataOnly(topic.get())));
+                    () -> EventRequest.batch(call, body.bytes(), nowMs, isDataOnly(topic)));
         }
     }
 
     private Outcomes batch(
-            HttpCall call, Target topic, @Nullable RequestKey key, Supplier<RecordSource> given)
+            HttpCall call,
+            WriteTarget topic,
+            @Nullable RequestKey key,
+            Supplier<RecordSource> given)
             throws InterruptedException {
         Supplier<RecordSource> records =
                 () -> {
@@ -402,8 +382,8 @@ public final class ProduceEndpoint {
                         // An empty batch is valid, so it creates the topic too.
                         topic.get();
                     }
-                    return topics.isCompacted(topic.name)
-                            ? encoded.map(1, record -> requireKey(record, topic.name))
+                    return topics.isCompacted(topic.name())
+                            ? encoded.map(1, record -> requireKey(record, topic.name()))
                             : encoded;
                 };
         return pipeline.write(

@@ -35,6 +35,7 @@ public final class RequestSchemas {
     private static final int NOT_AVAILABLE = 40801;
 
     private final KnownSchemas schemas;
+    private final WriteTarget target;
     private final String topic;
     private final CallerAccess caller;
     private @Nullable CachedChoice lastOfKeys;
@@ -77,10 +78,11 @@ public final class RequestSchemas {
     /**
      * @param caller authorized to write to the topic, and possibly to others
      */
-    public RequestSchemas(KnownSchemas schemas, String topic, CallerAccess caller) {
+    public RequestSchemas(KnownSchemas schemas, WriteTarget target, CallerAccess caller) {
         this.caller = caller;
         this.schemas = schemas;
-        this.topic = topic;
+        this.target = target;
+        this.topic = target.name();
     }
 
     /**
@@ -174,6 +176,8 @@ public final class RequestSchemas {
                                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                                     "a browser token cannot register schemas: refer to a schema by its id")));
         }
+        // No schema is registered for a topic that does not exist.
+        target.get();
         return switch (schemas.register(subject, type, text)) {
             case CallResult.Success<KnownSchema>(KnownSchema schema) -> chosen(subject, schema);
             case CallResult.Failure<KnownSchema>(Rejection why) -> {

@@ -111,6 +111,11 @@ public final class WritePipeline {
         return producer.form(topic);
     }
 
+    /** The same for a topic that a write may still have to create. */
+    CallResult<RecordForm> form(WriteTarget topic) {
+        return topic.isNew() ? producer.formOfNew(topic.name()) : form(topic.get());
+    }
+
     /** Sends records whose memory the caller has reserved, and does not wait for the results. */
     public AwaitedDeliveries send(
             CallerAccess sender, TopicImage topic, List<NewRecord> records, ProduceAcks acks) {
@@ -135,11 +140,16 @@ public final class WritePipeline {
     @Nullable RecordPosition writeOne(
             HttpCall call,
             @Nullable RequestKey key,
-            TopicImage topic,
+            WriteTarget target,
             Supplier<NewRecord> parser,
             ProduceAcks acks,
             boolean isAwaited)
             throws InterruptedException {
+        if (target.isNew()) {
+            // Throws for an invalid record, which must not create the topic.
+            orProblem(orProblem(form(target)).encode(parser.get()));
+        }
+        TopicImage topic = target.get();
         if (key != null) {
             return RecordPosition.first(writeOnce(call, key, topic, () -> List.of(parser.get())));
         }
@@ -159,7 +169,6 @@ public final class WritePipeline {
      * twice, which costs less than holding all of its records.
      *
      * @param key the idempotency key, with the body in its fingerprint, or null
-     * @param topic called only when it is needed
      * @param body each call returns the records from the start
      * @param isAwaited false to return without outcomes, unless a record is already rejected or the
      *     body is long
@@ -168,7 +177,7 @@ public final class WritePipeline {
     public Outcomes write(
             HttpCall call,
             @Nullable RequestKey key,
-            Supplier<TopicImage> topic,
+            WriteTarget topic,
             Supplier<RecordSource> body,
             ProduceAcks acks,
             boolean isAwaited)
@@ -177,7 +186,7 @@ public final class WritePipeline {
         boolean isDone = false;
         try {
             if (key != null) {
-                outcomes.add(readAndWriteOnce(call, key, topic.get(), body));
+                outcomes.add(readAndWriteOnce(call, key, topic, body));
             } else {
                 RecordSource records = body.get();
                 if (!sendIfShort(call.caller(), records, topic, acks, isAwaited, outcomes)) {
@@ -296,7 +305,7 @@ public final class WritePipeline {
      * more.
      */
     private RecordPositions readAndWriteOnce(
-            HttpCall call, RequestKey key, TopicImage topic, Supplier<RecordSource> body)
+            HttpCall call, RequestKey key, WriteTarget topic, Supplier<RecordSource> body)
             throws InterruptedException {
         long storedBytes = 0;
         List<NewRecord> few = new ArrayList<>();
@@ -313,20 +322,23 @@ public final class WritePipeline {
                 }
             }
         } catch (ProblemException invalid) {
+            if (topic.isNew()) {
+                throw invalid;
+            }
             // An earlier request may have been stored under other schemas or limits.
             return writeOnce(
                     call,
                     key,
-                    topic,
+                    topic.get(),
                     () -> {
                         throw invalid;
                     });
         }
         if (storedBytes <= SMALL_BYTES) {
-            return writeOnce(call, key, topic, () -> few);
+            return writeOnce(call, key, topic.get(), () -> few);
         }
         try (var _ = memory.atomic().takeInProgress(HEAP_PER_STORED_BYTE * storedBytes)) {
-            return writeOnce(call, key, topic, () -> readAll(body.get()));
+            return writeOnce(call, key, topic.get(), () -> readAll(body.get()));
         }
     }
 
@@ -354,7 +366,7 @@ public final class WritePipeline {
     private boolean sendIfShort(
             CallerAccess sender,
             RecordSource records,
-            Supplier<TopicImage> topic,
+            WriteTarget topic,
             ProduceAcks acks,
             boolean isAwaited,
             Outcomes outcomes)
