@@ -79,13 +79,13 @@ final class BackupFindings {
                         Finding.of(
                                 Impact.RETENTION_PAUSED,
                                 "retention/" + untilMs,
-                                "restored records will expire",
+                                "restored records may expire",
                                 "The retention of "
                                         + topics(topics)
                                         + " resumes at "
                                         + time(untilMs),
                                 null,
-                                "It then deletes restored records.",
+                                "It then deletes the restored records that exceed the retention.",
                                 "Increase the retention to keep them. Then delete the topic setting "
                                         + BackupConfigs.RETENTION_PAUSED_UNTIL_MS
                                         + ".",

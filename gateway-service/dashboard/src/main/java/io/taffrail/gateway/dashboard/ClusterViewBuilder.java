@@ -80,6 +80,7 @@ record ClusterViewBuilder(
                 HealthReport.of(
                         diagnosis.facts(),
                         counts,
+                        groups == null ? List.of() : groups.groups().values(),
                         diagnosis.findings().stream()
                                 .map(each -> ViewPermissions.filtered(each, image, access))
                                 .toList(),

@@ -55,7 +55,7 @@ final class CompactionFindings {
         return Finding.of(
                 Impact.NOT_COMPACTED,
                 key,
-                "",
+                what,
                 what,
                 null,
                 effect,

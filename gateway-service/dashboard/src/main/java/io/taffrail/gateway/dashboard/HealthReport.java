@@ -39,7 +39,12 @@ final class HealthReport {
      * @param findings sorted by severity
      * @param times the start time of each problem
      */
-    static Health of(Facts facts, Counts counts, List<Finding> findings, ProblemTimes times) {
+    static Health of(
+            Facts facts,
+            Counts counts,
+            Collection<GroupEntry> groups,
+            List<Finding> findings,
+            ProblemTimes times) {
         Health inSentences =
                 HealthSentences.of(
                         counts,
@@ -48,6 +53,10 @@ final class HealthReport {
                         facts.quorum() != null && facts.quorum().hasLeader(),
                         facts.disks(),
                         facts.largestTopics(),
+                        groups.stream()
+                                .map(GroupEntry::seconds)
+                                .allMatch(seconds ->
+                                        seconds != null && seconds < GroupFindings.LAG_S_MIN),
                         findings.stream().filter(finding -> !finding.brief().isEmpty()).toList());
         return new Health(
                 inSentences.level(),

@@ -27,6 +27,7 @@ final class HealthSentences {
      * @param downBrokers registered brokers that are down
      * @param unresponsiveBrokers live brokers that do not respond to this gateway
      * @param hasQuorum whether the controllers have a leader that responds
+     * @param isLagLow whether the lag of every group is known, and too small to report
      * @param others the problems of writes and groups, the most severe first
      */
     static Health of(
@@ -36,12 +37,13 @@ final class HealthSentences {
             boolean hasQuorum,
             Map<Integer, Map<String, Disk>> disks,
             IntFunction<List<String>> largestTopics,
+            boolean isLagLow,
             List<Finding> others) {
         var sentences = new HealthSentences();
         sentences.nodes(counts, downBrokers, unresponsiveBrokers, hasQuorum);
         sentences.partitions(counts, hasQuorum);
         disks.forEach((broker, each) -> sentences.disks(broker, each, largestTopics));
-        sentences.others(counts, others);
+        sentences.others(counts, isLagLow, others);
         return sentences.health();
     }
 
@@ -136,15 +138,14 @@ final class HealthSentences {
         });
     }
 
-    private void others(Counts counts, List<Finding> others) {
+    private void others(Counts counts, boolean isLagLow, List<Finding> others) {
         int groups = 0;
         int idle = 0;
         for (Finding finding : others) {
             boolean isBad = finding.impact().level.equals("bad");
             if (isBad) {
                 bad.add(finding.brief());
-            } else if (finding.impact() != Finding.Impact.NOT_COMPACTED
-                    && finding.impact().compareTo(Finding.Impact.CONNECTOR_FAILED) <= 0) {
+            } else if (finding.impact().compareTo(Finding.Impact.CONNECTOR_FAILED) <= 0) {
                 // Always listed. The impacts after CONNECTOR_FAILED concern queues and groups.
                 warn.add(finding.brief());
             } else if (!finding.needsAttention()) {
@@ -156,7 +157,7 @@ final class HealthSentences {
         Integer known = counts.groups();
         if (idle > 0) {
             ok.add(count(idle, "group", "groups") + " without consumers");
-        } else if (groups == 0 && known != null && known > 0) {
+        } else if (groups == 0 && isLagLow && known != null && known > 0) {
             ok.add("no consumer lag above " + (long) GroupFindings.LAG_S_MIN + " s");
         }
     }

@@ -18,6 +18,13 @@ class CompactionFindingsTest {
     }
 
     @Test
+    void theSummaryOfTheClusterReportsADeadCompactor() {
+        assertThat(CompactionFindings.of(2, new BrokerCompaction(1, 1, 9, 1, List.of())))
+                .extracting(Finding::brief)
+                .containsExactly("Broker 2 has stopped compacting logs");
+    }
+
+    @Test
     void aDeadCompactorIsNamedWithItsRemedy() {
         assertThat(problems(new BrokerCompaction(1, 1, 9, 1, List.of())))
                 .singleElement()

@@ -30,6 +30,22 @@ class HealthSentencesTest {
     }
 
     @Test
+    void aLagThatIsUnknownOrBelowItsThresholdIsNotCalledLow() {
+        Health health =
+                HealthSentences.of(
+                        FINE,
+                        List.of(),
+                        List.of(),
+                        true,
+                        Map.of(),
+                        _ -> List.of(),
+                        false,
+                        List.of());
+
+        assertThat(health.sentences()).noneMatch(each -> each.contains("lag"));
+    }
+
+    @Test
     void severeProblemsComeFirst() {
         Health health =
                 health(
@@ -67,6 +83,7 @@ class HealthSentencesTest {
                                 2,
                                 Map.of("/b", new Disk(1_000, 42, 0, false))),
                         _ -> List.of("logs", "orders"),
+                        true,
                         List.of());
         assertThat(health.level()).isEqualTo("bad");
         assertThat(health.sentences())
@@ -80,7 +97,14 @@ class HealthSentencesTest {
     void aMissingActiveControllerIsCritical() {
         Health health =
                 HealthSentences.of(
-                        FINE, List.of(), List.of(), false, Map.of(), _ -> List.of(), List.of());
+                        FINE,
+                        List.of(),
+                        List.of(),
+                        false,
+                        Map.of(),
+                        _ -> List.of(),
+                        true,
+                        List.of());
         assertThat(health.level()).isEqualTo("bad");
         assertThat(health.sentences().getFirst())
                 .isEqualTo(
@@ -102,7 +126,8 @@ class HealthSentencesTest {
     }
 
     private static Health health(Counts counts, List<Integer> down, List<Finding> others) {
-        return HealthSentences.of(counts, down, List.of(), true, Map.of(), _ -> List.of(), others);
+        return HealthSentences.of(
+                counts, down, List.of(), true, Map.of(), _ -> List.of(), true, others);
     }
 
     private static Finding finding(Impact harm, String brief) {

@@ -73,20 +73,20 @@ final class NodeLossRisks {
 
     private static void replicas(MetadataImage image, List<Risk> risks) {
         EffectiveConfigs configs = EffectiveConfigs.ofCluster(image);
-        int few = 0;
-        int behind = 0;
-        int unprotected = 0;
+        var few = new Affected();
+        var behind = new Affected();
+        var unprotected = new Affected();
         int factor = SAFE_COUNT;
         for (TopicImage topic : image.topics()) {
             int minInSync = configs.topicInt(topic.name(), TopicConfigs.MIN_INSYNC_REPLICAS);
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.targetReplicas().size() <= minInSync) {
-                    few++;
+                    few.add(topic);
                     factor = Math.max(factor, minInSync + 1);
                 } else if (partition.isr().size() <= minInSync) {
-                    behind++;
+                    behind.add(topic);
                 } else if (minInSync == 1) {
-                    unprotected++;
+                    unprotected.add(topic);
                 }
             }
         }
@@ -95,28 +95,50 @@ final class NodeLossRisks {
                         + " `taffrail cluster rebalance --replication-factor "
                         + factor
                         + " --min-insync-replicas 2`";
-        if (few > 0) {
-            risks.add(new Risk(partitions(few) + " no spare replica", remedy));
+        if (few.exists()) {
+            risks.add(new Risk(few.have() + " no spare replica", remedy));
         } else if (configs.brokerInt(BrokerConfigs.DEFAULT_REPLICATION_FACTOR)
                 <= configs.brokerInt(TopicConfigs.MIN_INSYNC_REPLICAS)) {
             risks.add(new Risk("new topics get no spare replica", remedy));
         }
-        if (few == 0 && unprotected > 0) {
+        if (!few.exists() && unprotected.exists()) {
             risks.add(
                     new Risk(
-                            partitions(unprotected)
+                            unprotected.have()
                                     + " min.insync.replicas=1, so a single replica can become the only one that may lead",
                             remedy + ", and raise the setting on topics that override it"));
         }
-        if (behind > 0) {
+        if (behind.exists()) {
             risks.add(
                     new Risk(
-                            partitions(behind) + " no spare in-sync replica",
+                            behind.have() + " no spare in-sync replica",
                             "start the brokers that are down, and wait until they have caught up"));
         }
     }
 
-    private static String partitions(int count) {
-        return count == 1 ? "1 partition has" : count + " partitions have";
+    /** Internal partitions are not counted, because they would outnumber those of the user. */
+    private static final class Affected {
+        private int partitions;
+        private boolean hasInternal;
+
+        void add(TopicImage topic) {
+            hasInternal |= topic.internal();
+            partitions += topic.internal() ? 0 : 1;
+        }
+
+        boolean exists() {
+            return partitions > 0 || hasInternal;
+        }
+
+        String have() {
+            if (partitions == 0) {
+                return "internal topics have";
+            }
+            String count = partitions == 1 ? "1 partition" : partitions + " partitions";
+            return count
+                    + (hasInternal
+                            ? " and internal topics have"
+                            : partitions == 1 ? " has" : " have");
+        }
     }
 }
