@@ -70,6 +70,9 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <spotless.version>3.11.0</spotless.version>
 
+    <!-- Jars that no process loads, and that the distribution omits: Boot's starters are empty, and the others have only annotations for compilers. -->
+    <unshipped.artifacts>spring-boot-starter,spring-boot-starter-actuator,spring-boot-starter-data-jpa,spring-boot-starter-jackson,spring-boot-starter-jdbc,spring-boot-starter-logging,spring-boot-starter-micrometer-metrics,spring-boot-starter-tomcat,spring-boot-starter-tomcat-runtime,spring-boot-starter-web,annotations,checker-qual,error_prone_annotations,jcip-annotations,jsr305</unshipped.artifacts>
+
     <!-- The native libraries. Profiles select those of this machine; the launcher overrides them for TAFFRAIL_PLATFORM. -->
     <duckdb.classifier>linux_amd64</duckdb.classifier>
     <netty.os>linux</netty.os>
@@ -128,6 +131,11 @@
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
       <!-- Newer than Boot's. Only an entry here overrides an imported bill of materials. -->
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
+      <!-- The gateway has its own WebSocket framing. -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-tomcat</artifactId><version>${spring-boot.version}</version>
+        <exclusions><exclusion><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-websocket</artifactId></exclusion></exclusions>
+      </dependency>
       <!-- Sends webhooks. Unlike the JDK's client, it connects only to addresses that our resolver has checked. -->
       <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${httpclient5.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore5.version}</version></dependency>

@@ -10,7 +10,8 @@
   <description>The jars of a worker of Kafka Connect, as Apache Kafka publishes them. `./taffrail build connect` puts them into target/connect.</description>
 
   <properties>
-    <kafka.version>4.4.0</kafka.version>
+    <!-- The newest version of which the connectors can be resolved. They use internal classes of the same version. -->
+    <kafka.version>4.3.1</kafka.version>
     <log4j.version>2.25.4</log4j.version>
   </properties>
 

@@ -45,9 +45,15 @@ class VersionTest {
 
     @Test
     void kafkaConnectHasTheTestedKafkaVersion() throws IOException {
-        String pattern = "<kafka.version>([^<]+)</kafka.version>";
-
-        assertThat(find("deploy/connect/pom.xml", pattern)).isEqualTo(find("pom.xml", pattern));
+        assertThat(find("deploy/connect/pom.xml", "<kafka.version>([^<]+)</kafka.version>"))
+                .isEqualTo(
+                        find(
+                                "examples/connect/pom.xml",
+                                "connect-runtime</artifactId><version>([^<]+)"))
+                .isEqualTo(
+                        find(
+                                "docs/reference/kafka-compatibility.md",
+                                "^\\| Kafka Connect, MirrorMaker 2 \\| (\\S+)"));
     }
 
     /** The first group of the first match. */
