@@ -259,7 +259,9 @@ public final class RestorePlan {
                     if (key != null
                             && !isRestored
                             && !OF_NODES.matcher(name).matches()
-                            && !value.equals(target.topicDefaults().get(name))) {
+                            && !value.equals(
+                                    target.topicDefaults()
+                                            .getOrDefault(name, key.defaultValue()))) {
                         settings.putIfAbsent(name, value);
                     }
                 });

@@ -52,10 +52,7 @@ final class BrokerListeners implements AutoCloseable {
             NodeSecurity security)
             throws IOException {
         var router = new ApiRouter();
-        router.add(
-                List.of(
-                        new ApiVersionsHandler(
-                                router, () -> ApiVersionsHandler.Features.of(images.get()))));
+        router.add(List.of(new ApiVersionsHandler(router, config.nodeId(), images)));
         var quotas = new ClientQuotas(() -> images.get().access());
         router.add(QuotaEnforcer.wrap(ApiAuthorizer.wrap(sharedHandlers, images), quotas, clock));
         router.add(

@@ -99,9 +99,7 @@ public final class ControllerNode implements AutoCloseable {
             var router = new ApiRouter().add(ApiAuthorizer.wrap(handlers, log::image));
             router.add(ApiAuthorizer.wrap(List.of(new EnvelopeHandler(router)), log::image));
             router.add(
-                    List.of(
-                            new ApiVersionsHandler(
-                                    router, () -> ApiVersionsHandler.Features.of(log.image()))));
+                    List.of(new ApiVersionsHandler(router, config.quorum().nodeId(), log::image)));
             server =
                     WireServer.start(
                             ServerConfig.on(config.host(), config.port()),

@@ -24,6 +24,7 @@ final class LogConfigs {
                 configs.topicInt(topic, TopicConfigs.SEGMENT_INDEX_BYTES),
                 configs.topicInt(topic, TopicConfigs.INDEX_INTERVAL_BYTES),
                 configs.topicInt(topic, TopicConfigs.MAX_MESSAGE_BYTES),
+                configs.topicInt(topic, TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES),
                 compression(configs, topic),
                 configs.topicText(topic, TopicConfigs.MESSAGE_TIMESTAMP_TYPE)
                         .equals("LogAppendTime"),

@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage;
 
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.protocol.records.StoredCompression;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     size
  * @param indexIntervalBytes {@code index.interval.bytes}: log bytes between two index entries
  * @param maxMessageBytes {@code max.message.bytes}: the maximum size of a batch as received
+ * @param maxDecompressedBytes {@code max.decompressed.message.bytes}: the maximum size of a record
+ *     in a compressed batch
  * @param compression {@code compression.type}: how batches are stored; null keeps the producer's
  *     compression
  * @param isLogAppendTime {@code message.timestamp.type} is {@code LogAppendTime}
@@ -39,6 +42,7 @@ public record LogConfig(
         int indexBytes,
         int indexIntervalBytes,
         int maxMessageBytes,
+        int maxDecompressedBytes,
         @Nullable StoredCompression compression,
         boolean isLogAppendTime,
         long timestampBeforeMaxMs,
@@ -63,6 +67,7 @@ public record LogConfig(
                     10 << 20,
                     4096,
                     1024 * 1024 + 12,
+                    TopicConfigs.DECOMPRESSED_BYTES_MAX,
                     null,
                     false,
                     Long.MAX_VALUE,
@@ -129,6 +134,7 @@ public record LogConfig(
         private int indexBytes;
         private int indexIntervalBytes;
         private int maxMessageBytes;
+        private int maxDecompressedBytes;
         private @Nullable StoredCompression compression;
         private boolean isLogAppendTime;
         private long timestampBeforeMaxMs;
@@ -152,6 +158,7 @@ public record LogConfig(
             indexBytes = from.indexBytes;
             indexIntervalBytes = from.indexIntervalBytes;
             maxMessageBytes = from.maxMessageBytes;
+            maxDecompressedBytes = from.maxDecompressedBytes;
             compression = from.compression;
             isLogAppendTime = from.isLogAppendTime;
             timestampBeforeMaxMs = from.timestampBeforeMaxMs;
@@ -196,6 +203,11 @@ public record LogConfig(
 
         public Builder maxMessageBytes(int value) {
             maxMessageBytes = value;
+            return this;
+        }
+
+        public Builder maxDecompressedBytes(int value) {
+            maxDecompressedBytes = value;
             return this;
         }
 
@@ -272,6 +284,7 @@ public record LogConfig(
                     indexBytes,
                     indexIntervalBytes,
                     maxMessageBytes,
+                    maxDecompressedBytes,
                     compression,
                     isLogAppendTime,
                     timestampBeforeMaxMs,

@@ -43,6 +43,7 @@ public final class ControllerHandlers {
                 new AlterPartitionHandler(proposer),
                 new AllocateProducerIdsHandler(proposer),
                 new UnregisterBrokerHandler(proposer),
+                new UnregisterControllerHandler(log),
                 new UpdateFeaturesHandler(proposer),
                 new CreateAclsHandler(proposer),
                 new DeleteAclsHandler(proposer),

@@ -75,6 +75,11 @@ final class MeteredLog implements MetadataLog {
     }
 
     @Override
+    public boolean forgetVoter(int id) {
+        return log.forgetVoter(id);
+    }
+
+    @Override
     public QuorumStatus quorum() {
         return log.quorum();
     }

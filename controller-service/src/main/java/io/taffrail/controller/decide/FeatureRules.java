@@ -62,6 +62,7 @@ public final class FeatureRules {
                         .or(() -> QueueRules.downgradeRejection(image, update))
                         .or(() -> NotificationRules.downgradeRejection(image, update))
                         .or(() -> BackupRules.downgradeRejection(image, update))
+                        .or(() -> NewerSettingsRules.downgradeRejection(image, update))
                 : checkLevel(image, command)
                         .or(() -> LevelGatedSettings.checkPerBroker(command))
                         .or(() -> QueueRules.rejection(image, command))
@@ -194,6 +195,9 @@ public final class FeatureRules {
     }
 
     private static short levelNeeded(ControllerCommand command) {
+        if (NewerSettingsRules.needsLevel(command)) {
+            return RulesLevels.KAFKA_4_4_SETTINGS;
+        }
         if (command instanceof ReportReplicas) {
             return RulesLevels.REPLICA_REPORTS;
         }

@@ -32,6 +32,15 @@ public interface MetadataLog extends AutoCloseable {
     QuorumStatus quorum();
 
     /**
+     * Forgets a controller that is no longer a voter. Thread-safe.
+     *
+     * @return whether this controller remembered it as a voter, which a restart may also end
+     */
+    default boolean forgetVoter(int id) {
+        return false;
+    }
+
+    /**
      * Logs and decides a command. The future never fails: a controller that is not the leader
      * rejects with {@code NOT_CONTROLLER}, and an unknown outcome is also reported as a rejection.
      *

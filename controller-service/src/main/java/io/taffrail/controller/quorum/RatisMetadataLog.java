@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -63,6 +64,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private final Consumer<Throwable> onBroken;
     private final AppliedState state = new AppliedState();
     private final ClusterIdFile clusterId;
+    private final Set<Integer> seenVoters = ConcurrentHashMap.newKeySet();
     private final ClusterCheck clusterCheck;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -181,7 +183,8 @@ public final class RatisMetadataLog implements MetadataLog {
                         this::onLeadership,
                         this::onLeaderChanged,
                         onBroken,
-                        this::onLogFailed);
+                        this::onLogFailed,
+                        seenVoters);
         var builder =
                 RaftServer.newBuilder()
                         .setServerId(RatisNames.peerId(config.nodeId()))
@@ -297,6 +300,11 @@ public final class RatisMetadataLog implements MetadataLog {
     @Override
     public int leaderId() {
         return leaderId;
+    }
+
+    @Override
+    public boolean forgetVoter(int id) {
+        return seenVoters.remove(id);
     }
 
     @Override

@@ -14,12 +14,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
@@ -56,6 +59,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final Consumer<RaftPeerId> onLeaderChanged;
     private final Consumer<Throwable> onBroken;
     private final Consumer<Throwable> onLogFailed;
+    private final Set<Integer> seenVoters;
 
     /**
      * @param resumedIndex the state already includes the entries up to this one, and must not go
@@ -63,6 +67,7 @@ final class RatisStateMachine extends BaseStateMachine {
      * @param onBroken called if a command could not be applied; the node must stop, because its
      *     state no longer matches the log
      * @param onLogFailed called if the log could not be written; it accepts no entries afterwards
+     * @param seenVoters receives the voters of every configuration that is applied
      */
     RatisStateMachine(
             AppliedState state,
@@ -71,7 +76,8 @@ final class RatisStateMachine extends BaseStateMachine {
             Consumer<Boolean> onLeadership,
             Consumer<RaftPeerId> onLeaderChanged,
             Consumer<Throwable> onBroken,
-            Consumer<Throwable> onLogFailed) {
+            Consumer<Throwable> onLogFailed,
+            Set<Integer> seenVoters) {
         this.state = state;
         this.resumedIndex = resumedIndex;
         this.clusterId = clusterId;
@@ -79,6 +85,7 @@ final class RatisStateMachine extends BaseStateMachine {
         this.onLeaderChanged = onLeaderChanged;
         this.onBroken = onBroken;
         this.onLogFailed = onLogFailed;
+        this.seenVoters = seenVoters;
     }
 
     /** A reply to a caller in this process, which needs no serialization. */
@@ -98,6 +105,13 @@ final class RatisStateMachine extends BaseStateMachine {
                     storage.init(raftStorage);
                     load(storage.getLatestSnapshot());
                 });
+    }
+
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
+        // A change passes through a configuration with both the old and the new voters.
+        Stream.concat(voters.getPeersList().stream(), voters.getOldPeersList().stream())
+                .forEach(peer -> seenVoters.add(RatisNames.id(RaftPeerId.valueOf(peer.getId()))));
     }
 
     @Override

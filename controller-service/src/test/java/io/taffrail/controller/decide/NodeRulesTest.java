@@ -226,7 +226,10 @@ class NodeRulesTest {
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(given.rejection(new UpdateFeature(FeatureRules.RULES, (short) 0, true)))
                 .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(given.when(new UpdateFeature(FeatureRules.RULES, (short) 7, false)))
+        assertThat(
+                        given.when(
+                                new UpdateFeature(
+                                        FeatureRules.RULES, FeatureRules.RULES_LEVEL_MAX, false)))
                 .isEqualTo(new Accepted());
     }
 }

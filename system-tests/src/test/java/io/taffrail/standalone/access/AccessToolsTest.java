@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools of Kafka 4.3.1 for users, ACLs and quotas, unmodified. */
+/** The tools of Kafka 4.4 for users, ACLs and quotas, unmodified. */
 @Tag("system")
 class AccessToolsTest {
 
     private static final String ACLS = "org.apache.kafka.tools.AclCommand";
-    private static final String CONFIGS = "kafka.admin.ConfigCommand";
+    private static final String CONFIGS = "org.apache.kafka.tools.ConfigCommand";
 
     @TempDir Path directory;
 

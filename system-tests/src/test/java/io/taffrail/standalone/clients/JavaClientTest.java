@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** kafka-clients 4.3.1, as applications use it. */
+/** kafka-clients 4.4, as applications use it. */
 @Tag("system")
 @Tag("smoke")
 class JavaClientTest {

@@ -19,7 +19,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ControllerIdNotRegisteredException;
 import org.apache.kafka.common.errors.DuplicateVoterException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.VoterNotFoundException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,11 @@ class VotersOfAdminClientTest {
             assertThatThrownBy(() -> admin.removeRaftVoter(9, Uuid.ZERO_UUID).all().get())
                     .hasCauseInstanceOf(VoterNotFoundException.class);
 
+            assertThatThrownBy(() -> admin.unregisterController(9).all().get())
+                    .hasCauseInstanceOf(ControllerIdNotRegisteredException.class);
+            assertThatThrownBy(() -> admin.unregisterController(1).all().get())
+                    .hasCauseInstanceOf(InvalidRequestException.class);
+
             try (var _ = controller(4, 4)) {
                 await().atMost(WAIT).ignoreExceptions().untilAsserted(() -> add(admin, 4));
                 assertThat(voters(admin)).containsExactlyInAnyOrder(1, 2, 3, 4);
@@ -63,6 +70,10 @@ class VotersOfAdminClientTest {
                 await().atMost(WAIT)
                         .ignoreExceptions()
                         .untilAsserted(() -> create(admin, "after-the-change"));
+
+                admin.unregisterController(1).all().get();
+                assertThatThrownBy(() -> admin.unregisterController(1).all().get())
+                        .hasCauseInstanceOf(ControllerIdNotRegisteredException.class);
             }
         }
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kafka 4.3.1's group tools, unmodified, on topics of two partitions with ten records each. */
+/** Kafka 4.4's group tools, unmodified, on topics of two partitions with ten records each. */
 @Tag("system")
 class GroupToolsTest {
 

@@ -271,6 +271,7 @@ final class LargestInputs {
                         .with("topic_name", "__cluster_metadata"),
                 of(ApiKeys.UPDATE_FEATURES).listing("feature_updates").distinct("feature"),
                 of(ApiKeys.UNREGISTER_BROKER).with("broker_id", 999),
+                of(ApiKeys.UNREGISTER_CONTROLLER).with("controller_id", 999),
                 of(ApiKeys.ADD_RAFT_VOTER)
                         .listing("listeners")
                         .distinct("name")

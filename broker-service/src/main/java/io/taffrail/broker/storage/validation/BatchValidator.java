@@ -207,6 +207,9 @@ public final class BatchValidator {
                         ? Long.MAX_VALUE
                         : nowMs + config.timestampAfterMaxMs();
         boolean checksTimestamps = !config.isLogAppendTime() && !header.isControl();
+        // A restore writes records that were accepted before, perhaps under a higher limit.
+        boolean checksLength =
+                header.compressionId() != Compression.NONE.id() && !config.isRestoring();
         long maxSeen = BatchHeader.NO_TIMESTAMP;
         int maxSeenDelta = 0;
         try {
@@ -217,7 +220,10 @@ public final class BatchValidator {
                     return invalid("record " + delta + " has offset delta " + reader.offsetDelta());
                 }
                 long timestamp = reader.timestamp();
-                if (needsKey && !reader.hasKey()) {
+                if (checksLength && reader.length() > config.maxDecompressedBytes()) {
+                    recordErrors()
+                            .addTooLarge(delta, reader.length(), config.maxDecompressedBytes());
+                } else if (needsKey && !reader.hasKey()) {
                     recordErrors().addKeyless(delta);
                 } else if (checksTimestamps
                         && timestamp != BatchHeader.NO_TIMESTAMP

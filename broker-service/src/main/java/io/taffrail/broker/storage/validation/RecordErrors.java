@@ -30,6 +30,16 @@ final class RecordErrors {
         add(index, "has no key, which a compacted topic requires");
     }
 
+    void addTooLarge(int index, int bytes, int bytesMax) {
+        isFinal = true;
+        add(
+                index,
+                named.size() < DESCRIBED_MAX
+                        ? "decompresses to %d bytes, which exceeds max.decompressed.message.bytes %d: increase it on the topic, or send smaller records"
+                                .formatted(bytes, bytesMax)
+                        : "");
+    }
+
     void addTimestamp(int index, long timestamp, long oldest, long newest) {
         hasTimestampFault = true;
         isFinal = true;

@@ -52,6 +52,31 @@ class BatchValidatorTest {
     }
 
     @Test
+    void aCompressedRecordMayDecompressToTheLimitAndNoMore() {
+        // Attributes, two deltas, the key with its length, the value with its length, no headers.
+        int length = 3 + 2 + 1002 + 1;
+        LogConfig enough = CONFIG.toBuilder().maxDecompressedBytes(length).build();
+        LogConfig tooSmall = CONFIG.toBuilder().maxDecompressedBytes(length - 1).build();
+        for (Compression compression : Compression.values()) {
+            var writer = new BatchWriter(compression, 1 << 20);
+            writer.append(NOW_MS, KEY, VALUE, List.of());
+            writer.append(NOW_MS, KEY, new byte[1000], List.of());
+            ByteBuffer batch = writer.build();
+
+            assertThat(validate(batch, enough)).as("%s", compression).isNull();
+            if (compression == Compression.NONE) {
+                assertThat(validate(batch, tooSmall)).isNull();
+            } else {
+                assertRejected(
+                        batch,
+                        tooSmall,
+                        ErrorCode.INVALID_RECORD,
+                        "record 1 decompresses to 1008 bytes, which exceeds max.decompressed.message.bytes 1007");
+            }
+        }
+    }
+
+    @Test
     void aTimestampMayBeAsOldAsTheLimitAndNoOlder() {
         LogConfig config = timestamps(1000, 500);
 

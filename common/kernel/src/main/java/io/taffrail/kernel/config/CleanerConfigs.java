@@ -11,7 +11,7 @@ import static io.taffrail.kernel.config.ConfigType.LONG;
 import java.util.List;
 
 /**
- * The broker's compaction settings, with the names, types, defaults and limits of Kafka 4.3, which
+ * The broker's compaction settings, with the names, types, defaults and limits of Kafka 4.4, which
  * calls its compactor the log cleaner. Each topic's settings determine what is compacted and when
  * ({@link TopicConfigs}).
  */

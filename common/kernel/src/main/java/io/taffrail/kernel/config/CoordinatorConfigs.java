@@ -12,7 +12,7 @@ import static io.taffrail.kernel.config.ConfigType.STRING;
 import java.util.Collection;
 
 /**
- * The settings of group coordinators, with the names, types, defaults and limits of Kafka 4.3.
+ * The settings of group coordinators, with the names, types, defaults and limits of Kafka 4.4.
  * Gateways read them, but they are broker settings because that is where Kafka's tools look for
  * them.
  */

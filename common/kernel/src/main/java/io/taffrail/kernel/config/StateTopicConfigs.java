@@ -77,6 +77,9 @@ public final class StateTopicConfigs {
         all.put(
                 TopicConfigs.MAX_MESSAGE_BYTES,
                 atLeastDefault(TopicConfigs.MAX_MESSAGE_BYTES, REJECTS_WRITES));
+        all.put(
+                TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES,
+                atLeastDefault(TopicConfigs.MAX_DECOMPRESSED_MESSAGE_BYTES, REJECTS_WRITES));
         all.put(TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS, noLimit);
         all.put(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS, noLimit);
         all.put(SchemaConfigs.KEY_VALIDATION, noValidation);

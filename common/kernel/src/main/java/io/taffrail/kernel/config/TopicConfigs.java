@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of a topic, with the names, types and defaults of Kafka 4.3. One default differs:
+ * The settings of a topic, with the names, types and defaults of Kafka 4.4. One default differs:
  * {@code flush.messages} is 1, so that a record is on disk when it is acknowledged.
  */
 public final class TopicConfigs {
@@ -33,6 +33,7 @@ public final class TopicConfigs {
     public static final String FLUSH_MS = "flush.ms";
     public static final String INDEX_INTERVAL_BYTES = "index.interval.bytes";
     public static final String MAX_COMPACTION_LAG_MS = "max.compaction.lag.ms";
+    public static final String MAX_DECOMPRESSED_MESSAGE_BYTES = "max.decompressed.message.bytes";
     public static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     public static final String MESSAGE_TIMESTAMP_AFTER_MAX_MS = "message.timestamp.after.max.ms";
     public static final String MESSAGE_TIMESTAMP_BEFORE_MAX_MS = "message.timestamp.before.max.ms";
@@ -51,6 +52,9 @@ public final class TopicConfigs {
     public static final String SEGMENT_JITTER_MS = "segment.jitter.ms";
     public static final String SEGMENT_MS = "segment.ms";
     public static final String UNCLEAN_LEADER_ELECTION_ENABLE = "unclean.leader.election.enable";
+
+    /** The default of {@link #MAX_DECOMPRESSED_MESSAGE_BYTES}: the largest possible array. */
+    public static final int DECOMPRESSED_BYTES_MAX = Integer.MAX_VALUE - 8;
 
     private static final long MINUTE_MS = 60_000L;
     private static final long HOUR_MS = 60 * MINUTE_MS;
@@ -229,6 +233,13 @@ public final class TopicConfigs {
                         "The maximum size of a record batch as stored, in bytes.",
                         "message.max.bytes")
                 .with(
+                        MAX_DECOMPRESSED_MESSAGE_BYTES,
+                        INT,
+                        DECOMPRESSED_BYTES_MAX,
+                        between(1, DECOMPRESSED_BYTES_MAX),
+                        "The maximum decompressed size of a record in a compressed batch that a producer sends, in bytes.",
+                        MAX_DECOMPRESSED_MESSAGE_BYTES)
+                .with(
                         MESSAGE_TIMESTAMP_TYPE,
                         STRING,
                         "CreateTime",
@@ -391,6 +402,20 @@ public final class TopicConfigs {
                         only("-2", NO_TIERS),
                         "How long segments stay on local disks when remote storage is enabled, in milliseconds; -2"
                                 + " uses retention.ms.",
-                        "log.local.retention.ms");
+                        "log.local.retention.ms")
+                .with(
+                        "remote.copy.lag.ms",
+                        LONG,
+                        0,
+                        only("0", NO_TIERS),
+                        "The age at which a segment is copied to remote storage, in milliseconds.",
+                        "log.remote.copy.lag.ms")
+                .with(
+                        "remote.copy.lag.bytes",
+                        LONG,
+                        -1,
+                        only("-1", NO_TIERS),
+                        "The bytes of newer records after which a segment is copied to remote storage; -1 uses local.retention.bytes.",
+                        "log.remote.copy.lag.bytes");
     }
 }

@@ -8,7 +8,7 @@ import java.util.Collection;
 
 /**
  * The settings of transaction coordinators, with the names, types, defaults and limits of Kafka
- * 4.3. Gateways read them, but they are broker settings because that is where Kafka's tools look
+ * 4.4. Gateways read them, but they are broker settings because that is where Kafka's tools look
  * for them.
  */
 public final class TransactionConfigs {

@@ -13,7 +13,7 @@ public record RulesLevels(short min, short max) {
     public static final String FEATURE = "taffrail.rules";
 
     /** What this build supports. docs/guides/upgrade.md lists what each level enables. */
-    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 7);
+    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 8);
 
     /** The level from which gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
@@ -93,6 +93,9 @@ public record RulesLevels(short min, short max) {
 
     /** From this level on, backups can be restored, and the time of the last one is recorded. */
     public static final short BACKUPS = 7;
+
+    /** From this level on, the topic settings that Kafka 4.4 added can be stored. */
+    public static final short KAFKA_4_4_SETTINGS = 8;
 
     public boolean includes(short level) {
         return level >= min && level <= max;

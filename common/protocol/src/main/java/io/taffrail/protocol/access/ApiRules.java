@@ -152,6 +152,7 @@ final class ApiRules {
         rules.put(ApiKeys.DESCRIBE_LOG_DIRS, cluster(DESCRIBE));
         rules.put(ApiKeys.DESCRIBE_QUORUM, cluster(DESCRIBE));
         rules.put(ApiKeys.UNREGISTER_BROKER, cluster(ALTER));
+        rules.put(ApiKeys.UNREGISTER_CONTROLLER, cluster(ALTER));
         rules.put(ApiKeys.UPDATE_FEATURES, cluster(ALTER));
         rules.put(ApiKeys.ADD_RAFT_VOTER, cluster(ALTER));
         rules.put(ApiKeys.REMOVE_RAFT_VOTER, cluster(ALTER));

@@ -27,6 +27,8 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
+import org.apache.kafka.common.message.UnregisterControllerResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -50,6 +52,7 @@ final class AuditRules {
                     ApiKeys.WRITE_TXN_MARKERS.id,
                     ApiKeys.ADD_RAFT_VOTER.id,
                     ApiKeys.REMOVE_RAFT_VOTER.id,
+                    ApiKeys.UNREGISTER_CONTROLLER.id,
                     ApiCatalog.STRAY_LOGS);
 
     private static final int PARTITIONS_LISTED_MAX = 100;
@@ -140,6 +143,12 @@ final class AuditRules {
                     ofCluster(
                             "VOTER_REMOVED",
                             Map.of("controller", Integer.toString(requested.voterId())));
+            case UnregisterControllerResponseData unregistered
+                    when request instanceof UnregisterControllerRequestData requested
+                            && unregistered.errorCode() == 0 ->
+                    ofCluster(
+                            "CONTROLLER_UNREGISTERED",
+                            Map.of("controller", Integer.toString(requested.controllerId())));
             case StrayLogsResponse done
                     when request instanceof StrayLogsRequest requested && done.errorCode() == 0 ->
                     ofCluster(

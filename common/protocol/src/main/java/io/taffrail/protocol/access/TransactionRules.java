@@ -9,6 +9,7 @@ import static io.taffrail.kernel.access.Operation.WRITE;
 import io.taffrail.kernel.access.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
@@ -109,7 +110,8 @@ final class TransactionRules {
         }
         AuthorizedParts<TxnOffsetCommitRequestTopic> topics =
                 AuthorizedParts.of(
-                        request.topics(), topic -> context.allowsTopic(READ, topic.name()));
+                        request.topics(),
+                        topic -> context.allowsTopic(READ, topic.name(), topic.topicId()));
         if (topics == null) {
             return AuthorizationResult.ALLOWED;
         }
@@ -128,6 +130,7 @@ final class TransactionRules {
     private static TxnOffsetCommitResponseTopic denied(TxnOffsetCommitRequestTopic topic) {
         return new TxnOffsetCommitResponseTopic()
                 .setName(topic.name())
+                .setTopicId(topic.topicId())
                 .setPartitions(
                         topic.partitions().stream()
                                 .map(partition ->
@@ -156,10 +159,7 @@ final class TransactionRules {
             request.setTransactionalIds(ids.allowed());
         }
         List<String> rejected = ids == null ? List.of() : ids.rejected();
-        return AuthorizationResult.amended(
-                ids == null || ids.hasAllowed(),
-                DescribeTransactionsResponseData.class,
-                new DescribeTransactionsResponseData(),
+        UnaryOperator<DescribeTransactionsResponseData> completed =
                 response -> {
                     var all = new ArrayList<>(response.transactionStates());
                     all.forEach(state ->
@@ -172,7 +172,14 @@ final class TransactionRules {
                                             .setTransactionalId(id)
                                             .setErrorCode(DENIED.code())));
                     return response.setTransactionStates(all);
-                });
+                };
+        return ids == null
+                ? AuthorizationResult.filtered(DescribeTransactionsResponseData.class, completed)
+                : AuthorizationResult.amended(
+                        ids.hasAllowed(),
+                        DescribeTransactionsResponseData.class,
+                        new DescribeTransactionsResponseData(),
+                        completed);
     }
 
     private static boolean mayDescribe(AuthorizationContext context, String transactionalId) {

@@ -5,10 +5,12 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.access.AuthorizedOperations;
+import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
@@ -39,7 +41,17 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(DescribeTopicPartitionsRequestData.class);
-        exchange.respond(buildResponse(request, images.get(), exchange.access()));
+        if (request.cursor() != null && request.cursor().partitionIndex() < 0) {
+            exchange.respond(
+                    Objects.requireNonNull(
+                            KafkaErrorResponse.of(
+                                    ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
+                                    exchange.version(),
+                                    request,
+                                    Errors.INVALID_REQUEST)));
+        } else {
+            exchange.respond(buildResponse(request, images.get(), exchange.access()));
+        }
     }
 
     private static DescribeTopicPartitionsResponseData buildResponse(
@@ -66,10 +78,13 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
                                                 AuthorizedOperations.ofTopic(access, name)));
                 continue;
             }
-            int from = name.equals(firstTopic) ? firstPartition : 0;
+            int from =
+                    name.equals(firstTopic)
+                            ? Math.min(firstPartition, topic.partitions().size())
+                            : 0;
             int to = Math.min(topic.partitions().size(), from + left);
-            response.topics().add(describe(topic, Math.min(from, to), to, image, access));
-            left -= Math.max(0, to - from);
+            response.topics().add(describe(topic, from, to, image, access));
+            left -= to - from;
             if (to < topic.partitions().size()) {
                 return response.setNextCursor(
                         new Cursor().setTopicName(name).setPartitionIndex(to));

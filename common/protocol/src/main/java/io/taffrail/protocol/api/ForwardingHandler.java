@@ -1,5 +1,6 @@
 package io.taffrail.protocol.api;
 
+import io.taffrail.protocol.client.NodeUnavailable;
 import io.taffrail.protocol.errors.KafkaErrorResponse;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.server.ApiHandler;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Forwards requests that only the controller can decide, in the version that the client used. */
 public final class ForwardingHandler implements ApiHandler {
@@ -53,6 +55,7 @@ public final class ForwardingHandler implements ApiHandler {
                 new ForwardingHandler(
                         ApiRange.of(ApiKeys.LIST_PARTITION_REASSIGNMENTS, 0, 0), link),
                 new ForwardingHandler(ApiRange.of(ApiKeys.UNREGISTER_BROKER, 0, 0), link),
+                new ForwardingHandler(ApiRange.of(ApiKeys.UNREGISTER_CONTROLLER, 0, 0), link),
                 new ForwardingHandler(ApiRange.of(ApiKeys.UPDATE_FEATURES, 0, 2), link),
                 new ForwardingHandler(ApiRange.of(ApiKeys.DESCRIBE_QUORUM, 0, 2), link),
                 new ForwardingHandler(ApiRange.of(ApiKeys.ADD_RAFT_VOTER, 0, 1), link),
@@ -87,7 +90,11 @@ public final class ForwardingHandler implements ApiHandler {
             if (failure == null) {
                 afterMetadataRefresh(() -> exchange.respond(response));
             } else {
-                exchange.executor().execute(() -> respondUnreachable(exchange));
+                Errors error =
+                        isOlderController(failure)
+                                ? Errors.UNSUPPORTED_VERSION
+                                : Errors.NOT_CONTROLLER;
+                exchange.executor().execute(() -> respondFailed(exchange, error));
             }
         });
     }
@@ -105,7 +112,13 @@ public final class ForwardingHandler implements ApiHandler {
         }
     }
 
-    private void respondUnreachable(Exchange exchange) {
+    private static boolean isOlderController(@Nullable Throwable failure) {
+        return failure instanceof NodeUnavailable unavailable
+                ? unavailable.isUnknownApi()
+                : failure != null && isOlderController(failure.getCause());
+    }
+
+    private void respondFailed(Exchange exchange, Errors error) {
         if (!exchange.isConnected()) {
             return;
         }
@@ -114,7 +127,7 @@ public final class ForwardingHandler implements ApiHandler {
                         ApiKeys.forId(range.key()),
                         exchange.version(),
                         exchange.request(ApiMessage.class),
-                        Errors.NOT_CONTROLLER);
+                        error);
         if (rejection == null) {
             exchange.closeConnection("the controller cannot be reached");
         } else {

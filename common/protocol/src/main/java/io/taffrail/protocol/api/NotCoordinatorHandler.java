@@ -37,7 +37,7 @@ public final class NotCoordinatorHandler implements ApiHandler {
                         new NotCoordinatorHandler(ApiKeys.LEAVE_GROUP, 0, 5),
                         new NotCoordinatorHandler(ApiKeys.SYNC_GROUP, 0, 5),
                         new NotCoordinatorHandler(ApiKeys.DESCRIBE_GROUPS, 0, 6),
-                        new NotCoordinatorHandler(ApiKeys.DELETE_GROUPS, 0, 2),
+                        new NotCoordinatorHandler(ApiKeys.DELETE_GROUPS, 0, 3),
                         new NotCoordinatorHandler(ApiKeys.OFFSET_DELETE, 0, 0),
                         new NotCoordinatorHandler(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 0, 1),
                         new NotCoordinatorHandler(ApiKeys.CONSUMER_GROUP_DESCRIBE, 0, 1),
@@ -49,7 +49,7 @@ public final class NotCoordinatorHandler implements ApiHandler {
                         new NotCoordinatorHandler(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1),
                         new NotCoordinatorHandler(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, 0, 0),
                         new NotCoordinatorHandler(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, 0),
-                        new NotCoordinatorHandler(ApiKeys.TXN_OFFSET_COMMIT, 0, 5),
+                        new NotCoordinatorHandler(ApiKeys.TXN_OFFSET_COMMIT, 0, 6),
                         new NotCoordinatorHandler(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0))
                 .map(ApiHandler.class::cast)
                 .toList();

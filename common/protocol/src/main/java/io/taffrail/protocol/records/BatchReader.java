@@ -57,6 +57,7 @@ public final class BatchReader implements AutoCloseable {
     private int headerCount;
     private int headersPosition;
     private int afterTimestamp;
+    private int recordStart;
     private int recordEnd;
 
     /**
@@ -187,6 +188,7 @@ public final class BatchReader implements AutoCloseable {
     }
 
     private void parse(int end) throws CorruptBatchException {
+        recordStart = at;
         recordEnd = end;
         at++; // The record's own attributes are unused in version 2.
         long timestampDelta = varlong(end);
@@ -328,6 +330,11 @@ public final class BatchReader implements AutoCloseable {
     /** The uncompressed size of the record's offset, key, value and headers. */
     public int recordBytes() {
         return recordEnd - afterTimestamp;
+    }
+
+    /** The record's length field: its uncompressed size without that field. */
+    public int length() {
+        return recordEnd - recordStart;
     }
 
     public int headerCount() {

@@ -1,8 +1,10 @@
 package io.taffrail.protocol.server;
 
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -13,15 +15,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ApiVersions 0–4 (KIP-35, KIP-511, KIP-584). It is in this package because its response lists the
- * router's handlers.
+ * ApiVersions 0–5 (KIP-35, KIP-511, KIP-584, KIP-1242). It is in this package because its response
+ * lists the router's handlers.
  */
 public final class ApiVersionsHandler implements ApiHandler {
 
-    private static final ApiRange RANGE = ApiRange.of(ApiKeys.API_VERSIONS, 0, 4);
+    private static final ApiRange RANGE = ApiRange.of(ApiKeys.API_VERSIONS, 0, 5);
 
     private final ApiRouter router;
     private final Supplier<Features> features;
+    private final Predicate<ApiVersionsRequestData> isMisrouted;
 
     /**
      * @param finalizedEpoch increases with every change of a level; -1 if unknown
@@ -62,9 +65,44 @@ public final class ApiVersionsHandler implements ApiHandler {
         }
     }
 
+    /** For a server that is not a node of a cluster. */
     public ApiVersionsHandler(ApiRouter router, Supplier<Features> features) {
+        this(router, features, _ -> false);
+    }
+
+    /** Also rejects a client that expects another cluster or node. */
+    public ApiVersionsHandler(ApiRouter router, int nodeId, Supplier<MetadataImage> images) {
+        this(
+                router,
+                () -> Features.of(images.get()),
+                request -> isMisrouted(request, nodeId, images.get()));
+    }
+
+    private ApiVersionsHandler(
+            ApiRouter router,
+            Supplier<Features> features,
+            Predicate<ApiVersionsRequestData> isMisrouted) {
         this.router = router;
         this.features = features;
+        this.isMisrouted = isMisrouted;
+    }
+
+    private static boolean isMisrouted(
+            ApiVersionsRequestData request, int nodeId, MetadataImage image) {
+        // Without metadata, neither the cluster nor the other roles of this process are known.
+        if (request.clusterId() == null || image.clusterId().isEmpty()) {
+            return false;
+        }
+        NodeImage own = image.node(nodeId);
+        NodeImage expected = image.node(request.nodeId());
+        // A broker and a gateway in one process share their listeners.
+        boolean isThisProcess =
+                request.nodeId() == nodeId
+                        || (own != null
+                                && expected != null
+                                && own.role() != expected.role()
+                                && own.endpoints().equals(expected.endpoints()));
+        return !isThisProcess || !request.clusterId().equals(image.clusterId());
     }
 
     @Override
@@ -86,8 +124,12 @@ public final class ApiVersionsHandler implements ApiHandler {
         }
         if (request instanceof RequestParser.UnknownVersion) {
             response.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
-        } else if (lacksSoftwareName(exchange.version(), request)) {
+        } else if (lacksSoftwareName(exchange.version(), request)
+                || (request.clusterId() == null) != (request.nodeId() == -1)) {
             response = new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
+        } else if (isMisrouted.test(request)) {
+            response =
+                    new ApiVersionsResponseData().setErrorCode(Errors.REBOOTSTRAP_REQUIRED.code());
         } else {
             addFeatures(response, exchange.version());
         }

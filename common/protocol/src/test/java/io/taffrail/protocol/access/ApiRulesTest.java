@@ -67,7 +67,8 @@ class ApiRulesTest {
                     ApiKeys.DELETE_SHARE_GROUP_STATE,
                     ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY,
                     ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                    ApiKeys.STREAMS_GROUP_DESCRIBE);
+                    ApiKeys.STREAMS_GROUP_DESCRIBE,
+                    ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE);
 
     @Test
     void everyApiHasARuleUnlessNoListenerServesIt() {

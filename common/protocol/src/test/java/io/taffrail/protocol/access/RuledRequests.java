@@ -58,6 +58,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteReque
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -219,6 +220,7 @@ final class RuledRequests {
                 cluster(4, DescribeLogDirsRequestData::new, onCluster(DESCRIBE)),
                 cluster(2, DescribeQuorumRequestData::new, onCluster(DESCRIBE)),
                 cluster(0, UnregisterBrokerRequestData::new, onCluster(ALTER)),
+                cluster(0, UnregisterControllerRequestData::new, onCluster(ALTER)),
                 cluster(1, UpdateFeaturesRequestData::new, onCluster(ALTER)),
                 cluster(0, AddRaftVoterRequestData::new, onCluster(ALTER)),
                 cluster(0, RemoveRaftVoterRequestData::new, onCluster(ALTER)));

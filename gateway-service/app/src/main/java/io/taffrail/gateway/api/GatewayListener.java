@@ -92,10 +92,7 @@ public final class GatewayListener implements AutoCloseable {
 
     private void listen(ControllerLink link) {
         var router = new ApiRouter();
-        router.add(
-                List.of(
-                        new ApiVersionsHandler(
-                                router, () -> ApiVersionsHandler.Features.of(link.image()))));
+        router.add(List.of(new ApiVersionsHandler(router, config.nodeId(), link::image)));
         Map<String, String> properties = config.brokerProperties();
         List<ApiHandler> handlers =
                 GatewayHandlers.all(

@@ -24,6 +24,7 @@ final class AccessSentences {
                     "TRANSACTION_COMMITTED",
                     "VOTER_ADDED",
                     "VOTER_REMOVED",
+                    "CONTROLLER_UNREGISTERED",
                     "JOIN_ACCEPTED",
                     "STRAY_LOG_ADOPTED",
                     "STRAY_LOG_REMOVED",

@@ -181,7 +181,7 @@ final class WireTransactions implements Transactions {
                                         .setCommittedOffset(offset)
                                         .setCommittedMetadata("")));
         var request =
-                new TxnOffsetCommitRequestData()
+                new CommitByName()
                         .setTransactionalId(transactionalId)
                         .setGroupId(group)
                         .setMemberId(by.memberId())
@@ -196,6 +196,14 @@ final class WireTransactions implements Transactions {
                 request,
                 TxnOffsetCommitResponseData.class,
                 response -> committed(response, group));
+    }
+
+    /** The last version with topic names, whose error codes the HTTP API reports. */
+    private static final class CommitByName extends TxnOffsetCommitRequestData {
+        @Override
+        public short highestSupportedVersion() {
+            return 5;
+        }
     }
 
     private static CallResult<GroupCalls.Committed> committed(

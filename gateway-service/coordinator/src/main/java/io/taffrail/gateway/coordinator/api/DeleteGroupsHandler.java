@@ -14,7 +14,7 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResultCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** DeleteGroups 0–2 (KIP-229). */
+/** DeleteGroups 0–3 (KIP-229). */
 final class DeleteGroupsHandler implements ApiHandler {
 
     private final ShareOffsetHandlers groups;
@@ -25,7 +25,7 @@ final class DeleteGroupsHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.of(ApiKeys.DELETE_GROUPS, 0, 2);
+        return ApiRange.of(ApiKeys.DELETE_GROUPS, 0, 3);
     }
 
     @Override
@@ -47,6 +47,7 @@ final class DeleteGroupsHandler implements ApiHandler {
                 .thenApply(response ->
                         response instanceof CallResult.Failure<Deleted> rejected
                                 ? result.setErrorCode(ErrorTable.code(rejected.rejected().reason()))
+                                        .setErrorMessage(rejected.rejected().message())
                                 : result);
     }
 }

@@ -102,7 +102,7 @@ final class OffsetCommitHandler implements ApiHandler {
                 && rejected.rejected().reason() == ErrorCode.NOT_COORDINATOR;
     }
 
-    private static ErrorCode notFoundError(@Nullable TopicImage known, boolean byId) {
+    static ErrorCode notFoundError(@Nullable TopicImage known, boolean byId) {
         return known == null && byId
                 ? ErrorCode.UNKNOWN_TOPIC_ID
                 : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;

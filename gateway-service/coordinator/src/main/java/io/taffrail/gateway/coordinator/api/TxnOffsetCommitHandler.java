@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.CoordinatorPartitioner;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
+import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -27,15 +28,16 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 
 /**
- * TxnOffsetCommit 0–5 (KIP-98, KIP-447 members, KIP-890). The commit is first verified with the
- * transaction coordinator; from version 5, that adds the group's coordinator partition to the
- * transaction.
+ * TxnOffsetCommit 0–6 (KIP-98, KIP-447 members, KIP-890, KIP-1319 topic ids). The commit is first
+ * verified with the transaction coordinator; from version 5, that adds the group's coordinator
+ * partition to the transaction.
  */
 final class TxnOffsetCommitHandler implements ApiHandler {
 
+    private static final int TOPIC_IDS_FROM = 6;
+    private static final int MEMBER_EPOCH_ERRORS_FROM = 6;
     private static final int MAY_ADD_FROM = 5;
     private static final int ABORTABLE_FROM = 4;
     private static final long NO_RETENTION = -1;
@@ -54,7 +56,7 @@ final class TxnOffsetCommitHandler implements ApiHandler {
 
     @Override
     public ApiRange range() {
-        return ApiRange.of(ApiKeys.TXN_OFFSET_COMMIT, 0, 5);
+        return ApiRange.of(ApiKeys.TXN_OFFSET_COMMIT, 0, 6);
     }
 
     @Override
@@ -64,17 +66,23 @@ final class TxnOffsetCommitHandler implements ApiHandler {
         List<Offset> offsets = new ArrayList<>();
         List<TxnOffsetCommitResponsePartition> results = new ArrayList<>();
         MetadataImage now = image.get();
+        boolean byId = exchange.version() >= TOPIC_IDS_FROM;
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-            var topicResult = new TxnOffsetCommitResponseTopic().setName(topic.name());
+            var topicResult =
+                    new TxnOffsetCommitResponseTopic()
+                            .setName(topic.name())
+                            .setTopicId(topic.topicId());
             response.topics().add(topicResult);
-            TopicImage known = now.topic(topic.name());
+            TopicImage known =
+                    byId ? now.topic(WireIds.java(topic.topicId())) : now.topic(topic.name());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
                 var partitionResult =
                         new TxnOffsetCommitResponsePartition()
                                 .setPartitionIndex(partition.partitionIndex());
                 topicResult.partitions().add(partitionResult);
                 if (known == null || known.partition(partition.partitionIndex()) == null) {
-                    partitionResult.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+                    partitionResult.setErrorCode(
+                            ErrorTable.code(OffsetCommitHandler.notFoundError(known, byId)));
                 } else {
                     results.add(partitionResult);
                     offsets.add(offset(known, partition));
@@ -123,7 +131,7 @@ final class TxnOffsetCommitHandler implements ApiHandler {
                 request.groupInstanceId(),
                 request.generationIdOrMemberEpoch(),
                 NO_RETENTION,
-                ErrorCode.ILLEGAL_GENERATION,
+                ErrorCode.GROUP_ID_NOT_FOUND,
                 offsets);
     }
 
@@ -144,11 +152,16 @@ final class TxnOffsetCommitHandler implements ApiHandler {
         }
     }
 
-    /** Maps transient errors to the one code that every client retries. */
+    /**
+     * Maps an error to one that the version has, and a transient one to the code that every client
+     * retries.
+     */
     private static ErrorCode forVersion(ErrorCode reason, short version) {
         return switch (reason) {
             case CONCURRENT_TRANSACTIONS, NETWORK_EXCEPTION ->
                     ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+            case GROUP_ID_NOT_FOUND, STALE_MEMBER_EPOCH ->
+                    version >= MEMBER_EPOCH_ERRORS_FROM ? reason : ErrorCode.ILLEGAL_GENERATION;
             case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
             case TRANSACTION_ABORTABLE ->
                     version >= ABORTABLE_FROM ? reason : ErrorCode.INVALID_TXN_STATE;

@@ -81,9 +81,9 @@ class LateCommitTest {
     void aTransactionCommitsLateOnlyIfTheMemberStillHasEveryPartition() {
         assertThat(commitInTransaction("m1", 2, 0).value().rejections()).containsOnlyNulls();
         assertThat(commitInTransaction("m1", 2, 0, 1).rejection())
-                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
         assertThat(commitInTransaction("m2", 2, 1).rejection())
-                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
     }
 
     private Requested<Results> commitInTransaction(String memberId, int epoch, int... partitions) {

@@ -28,7 +28,7 @@ final class CommitRules {
             return null;
         }
         ErrorCode reason =
-                isTransactional || member.usesClassicProtocol()
+                member.usesClassicProtocol()
                         ? ErrorCode.ILLEGAL_GENERATION
                         : ErrorCode.STALE_MEMBER_EPOCH;
         return stale(reason, member, memberEpoch);

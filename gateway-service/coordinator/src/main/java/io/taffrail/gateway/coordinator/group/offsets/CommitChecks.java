@@ -67,8 +67,8 @@ final class CommitChecks {
     }
 
     /**
-     * TxnOffsetCommit has no topic ids, so the offset may belong to an earlier topic with that
-     * name.
+     * A producer knows only the name of the topic that was consumed, so the offset may belong to an
+     * earlier topic with that name.
      */
     @Nullable Rejection validateTopics(Commit commit, MetadataImage image) {
         Group group = groups.find(commit.groupId());

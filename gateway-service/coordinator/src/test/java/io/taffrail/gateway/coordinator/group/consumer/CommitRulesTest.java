@@ -33,11 +33,11 @@ class CommitRulesTest {
     }
 
     @Test
-    void aStaleTransactionalCommitGetsIllegalGeneration() {
+    void aTransactionalCommitNeedsTheCurrentEpochOrNoMember() {
         stage.client("m1").join("a");
 
         assertThat(reason(stage.group().validateCommit("m1", null, 1, true)))
-                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
         assertThat(stage.group().validateCommit("", null, -1, true)).isNull();
     }
 
