@@ -1,11 +1,11 @@
 package io.taffrail.broker;
 
-import io.taffrail.broker.partition.Compactor;
-import io.taffrail.broker.partition.LogDirStore;
+import io.taffrail.broker.compactor.Compactor;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.protocol.link.ControllerLink;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,7 +1,5 @@
 package io.taffrail.broker;
 
-import io.taffrail.broker.partition.LogDirStore;
-import io.taffrail.broker.partition.LogWork;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.recovery.DoubtLedger;
@@ -12,6 +10,8 @@ import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
+import io.taffrail.broker.store.LogDirStore;
+import io.taffrail.broker.store.LogWork;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.MetadataImage;

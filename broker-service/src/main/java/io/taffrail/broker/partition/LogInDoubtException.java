@@ -5,11 +5,11 @@ import java.io.IOException;
 /**
  * The replica may lack records, and is not used until the controller has taken that into account.
  */
-final class LogInDoubtException extends IOException {
+public final class LogInDoubtException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    LogInDoubtException(PartitionId id) {
+    public LogInDoubtException(PartitionId id) {
         super(
                 "this replica of "
                         + id

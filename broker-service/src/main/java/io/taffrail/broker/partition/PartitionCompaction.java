@@ -54,7 +54,7 @@ public final class PartitionCompaction {
     }
 
     /** Whether the topic's cleanup policy includes compaction. */
-    boolean isEnabled() {
+    public boolean isEnabled() {
         return isEnabled;
     }
 

@@ -15,7 +15,7 @@ public record PartitionId(String topic, UUID topicId, int partition) {
         return new PartitionName(topic, partition);
     }
 
-    RecoveryImage.Key key() {
+    public RecoveryImage.Key key() {
         return new RecoveryImage.Key(topicId, partition);
     }
 

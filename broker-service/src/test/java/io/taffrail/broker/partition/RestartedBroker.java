@@ -8,6 +8,7 @@ import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.ConfigResource;

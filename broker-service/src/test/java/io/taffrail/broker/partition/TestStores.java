@@ -5,6 +5,7 @@ import io.taffrail.broker.recovery.StartCheck;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;

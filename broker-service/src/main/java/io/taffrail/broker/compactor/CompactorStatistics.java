@@ -1,4 +1,4 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.compactor;
 
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.compact.LogCompaction;

@@ -1,7 +1,8 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.store;
 
 import io.taffrail.broker.partition.LogStore.DirectoryUse;
 import io.taffrail.broker.partition.LogStore.LogSize;
+import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogDirs;

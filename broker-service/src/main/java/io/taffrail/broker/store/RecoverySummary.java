@@ -1,4 +1,4 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.store;
 
 import io.taffrail.broker.storage.log.RecoveryReport;
 import java.util.ArrayList;

@@ -1,6 +1,9 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.compactor;
 
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionCompaction;
 import io.taffrail.broker.partition.PartitionCompaction.Due;
+import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.ByteRate;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.compact.CompactorActivity;

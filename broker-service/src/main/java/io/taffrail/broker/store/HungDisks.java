@@ -1,4 +1,4 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.store;
 
 import io.taffrail.kernel.disk.DiskProbe;
 import io.taffrail.kernel.metadata.MetadataImage;

@@ -1,5 +1,9 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.store;
 
+import io.taffrail.broker.partition.LogDeletionPendingException;
+import io.taffrail.broker.partition.LogInDoubtException;
+import io.taffrail.broker.partition.LogStore;
+import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.recovery.CheckedOpen;
 import io.taffrail.broker.recovery.Doubt;
 import io.taffrail.broker.recovery.DoubtLedger;

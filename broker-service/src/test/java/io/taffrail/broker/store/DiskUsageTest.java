@@ -1,4 +1,4 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

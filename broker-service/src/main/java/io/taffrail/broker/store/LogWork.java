@@ -1,4 +1,4 @@
-package io.taffrail.broker.partition;
+package io.taffrail.broker.store;
 
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.kernel.runtime.Loop;
@@ -37,7 +37,8 @@ public final class LogWork {
         this.awaitJobs = awaitJobs;
     }
 
-    static LogWork onLoops() {
+    /** Does all work on the calling loop. */
+    public static LogWork onLoops() {
         return new LogWork(null, Runnable::run, () -> {});
     }
 
