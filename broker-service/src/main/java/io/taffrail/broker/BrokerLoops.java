@@ -1,13 +1,8 @@
 package io.taffrail.broker;
 
-import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
-import io.taffrail.kernel.runtime.OwnProcess;
-import io.taffrail.kernel.runtime.ThreadLoop;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The event loops that own the broker's state.
@@ -20,31 +15,15 @@ import org.slf4j.LoggerFactory;
  */
 record BrokerLoops(Loop link, Loop isr, Loop schemas, Loop checkpoints, List<Loop> partitions) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerLoops.class);
-    private static final int MAILBOX_LIMIT = 100_000;
-
-    static BrokerLoops start(int partitionLoops, Clock clock) {
+    static BrokerLoops start(int partitionLoops, BrokerEnvironment environment) {
         return new BrokerLoops(
-                loop("broker-link", clock),
-                loop("isr-changes", clock),
-                loop("schemas", clock),
-                loop("checkpoints", clock),
+                environment.newLoop("broker-link"),
+                environment.newLoop("isr-changes"),
+                environment.newLoop("schemas"),
+                environment.newLoop("checkpoints"),
                 IntStream.range(0, partitionLoops)
-                        .mapToObj(i -> loop("partitions-" + i, clock))
+                        .mapToObj(i -> environment.newLoop("partitions-" + i))
                         .toList());
-    }
-
-    private static Loop loop(String name, Clock clock) {
-        // A task that throws leaves its state inconsistent; continuing could acknowledge invalid
-        // data.
-        return new ThreadLoop(
-                name,
-                MAILBOX_LIMIT,
-                clock,
-                failure -> {
-                    LOG.error("unexpected error in {}; shutting down this broker", name, failure);
-                    OwnProcess.exitAfterBug();
-                });
     }
 
     void close() {

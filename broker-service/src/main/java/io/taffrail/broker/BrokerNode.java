@@ -1,11 +1,12 @@
 package io.taffrail.broker;
 
+import io.taffrail.broker.BrokerEnvironment.KafkaListeners;
 import io.taffrail.broker.api.BrokerHandlers;
 import io.taffrail.broker.api.WireIsrProposals;
 import io.taffrail.broker.api.WirePeers;
 import io.taffrail.broker.api.WireReplicaReports;
 import io.taffrail.broker.api.WireSchemaLog;
-import io.taffrail.broker.compactor.Compactor;
+import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.compactor.CompactorSettings;
 import io.taffrail.broker.link.FetchersByLoop;
 import io.taffrail.broker.partition.CoalescedWork;
@@ -25,7 +26,6 @@ import io.taffrail.broker.schema.RegistryReader;
 import io.taffrail.broker.schema.SchemaChecks;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.directory.DiskObserver;
-import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.broker.store.HungDisks;
 import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -37,30 +37,36 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.SettingsWarnings;
+import io.taffrail.protocol.access.ApiAuthorizer;
 import io.taffrail.protocol.access.AuditTrail;
 import io.taffrail.protocol.access.AuditedHandler;
+import io.taffrail.protocol.access.ClientQuotas;
+import io.taffrail.protocol.access.QuotaEnforcer;
 import io.taffrail.protocol.api.TransactionPartitions;
-import io.taffrail.protocol.client.ClientConfig;
 import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.legacy.LegacyVersions;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.link.LinkConfig;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.server.ApiHandler;
+import io.taffrail.protocol.server.ApiRouter;
+import io.taffrail.protocol.server.ApiVersionsHandler;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.SharedListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Assembles a broker: the controller link, the log directories, the partitions that follow the
- * metadata image, and the listeners.
+ * metadata image, and the listeners. A node and a simulation differ only in their {@link
+ * BrokerEnvironment}.
  */
 public final class BrokerNode implements AutoCloseable {
 
@@ -69,6 +75,7 @@ public final class BrokerNode implements AutoCloseable {
     private static final long RETRY_MS = 100;
 
     private final BrokerConfig config;
+    private final BrokerEnvironment environment;
     private final Clock clock;
     private final RequestObserver observer;
     private final DiskObserver disk;
@@ -84,57 +91,51 @@ public final class BrokerNode implements AutoCloseable {
     private final NodeClient client;
     private final ControllerLink link;
     private final NodeAccess access;
-    private final UUID incarnationId = UUID.randomUUID();
+    private final UUID incarnationId;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
     private @Nullable LogDirStore store;
     private @Nullable Partitions partitions;
     private @Nullable FetchersByLoop fetchers;
-    private volatile @Nullable Compactor compactor;
+    private volatile CompactionRunner compactor = CompactionRunner.NONE;
     private volatile @Nullable Queues queues;
-    private @Nullable BrokerListeners listeners;
+    private @Nullable KafkaListeners listeners;
     private volatile List<Endpoint> endpoints = List.of();
     private volatile PeriodicTasks.Settings settings;
 
     private boolean isClosed;
 
     /**
-     * @param disk receives append and sync latencies
+     * @param disk receives append and sync latencies, and failures
      * @param listener the listener shared with the other roles of this process
-     * @param security the settings for connections to other nodes and for client authentication
+     * @param security the protections that this node declares to the cluster
      */
     public BrokerNode(
             BrokerConfig config,
-            Clock clock,
+            BrokerEnvironment environment,
             RequestObserver observer,
             DiskObserver disk,
             SharedListener listener,
             NodeSecurity security) {
         this.config = config;
         this.listener = listener;
-        this.clock = clock;
+        this.environment = environment;
+        this.clock = environment.clock();
+        this.incarnationId = environment.newId();
         this.observer = observer;
         this.disk = disk;
         this.access = new NodeAccess(config.properties());
         this.isrChanges = new IsrChanges(config.nodeId());
         this.settings = PeriodicTasks.Settings.of(configs(MetadataImage.EMPTY));
-        this.loops = BrokerLoops.start(config.loops(), clock);
-        this.pauseDetector =
-                new PauseDetector(clock, LeadershipTimeouts.pauseLimitMs(MetadataImage.EMPTY));
+        this.loops = BrokerLoops.start(config.loops(), environment);
+        this.pauseDetector = new PauseDetector(clock);
         this.contacts =
                 new LastContacts(
                         LeadershipTimeouts.deposedLeader(MetadataImage.EMPTY),
                         PeriodicTasks.TICK_MS);
         this.throttle = new ReplicationThrottle(config.nodeId(), clock);
         this.security = security;
-        ClientConfig named = ClientConfig.named("broker-" + config.nodeId());
-        this.client =
-                new NodeClient(
-                        named,
-                        named::clientId,
-                        security,
-                        config.controllers()::contains,
-                        this::image);
+        this.client = environment.newClient(this::image);
         this.link =
                 new ControllerLink(
                         new LinkConfig(
@@ -155,17 +156,23 @@ public final class BrokerNode implements AutoCloseable {
      */
     public void start() {
         SettingsWarnings.of(config.properties()).forEach(LOG::warn);
-        link.discover(security)
-                .thenRun(this::open)
-                .thenCompose(opened -> link.ready())
-                .whenComplete((done, failure) -> {
-                    if (failure == null) {
-                        onCaughtUp();
-                        ready.complete(null);
-                    } else {
-                        ready.completeExceptionally(failure);
-                    }
-                });
+        loops.link().execute(this::join);
+    }
+
+    /** Every step runs on the link's loop. */
+    private void join() {
+        var _ =
+                link.discover(security)
+                        .thenRun(this::open)
+                        .thenCompose(_ -> link.ready())
+                        .thenRun(this::onCaughtUp)
+                        .whenComplete((_, failure) -> {
+                            if (failure == null) {
+                                ready.complete(null);
+                            } else {
+                                ready.completeExceptionally(failure);
+                            }
+                        });
     }
 
     public CompletableFuture<Void> ready() {
@@ -180,10 +187,11 @@ public final class BrokerNode implements AutoCloseable {
             LogDirStore opened =
                     Recovery.openLogs(
                             config,
+                            environment,
                             link.image(),
                             incarnationId,
-                            failed -> Recovery.onOffline(failed, partitions),
-                            directory -> new GroupCommit(directory, clock, disk));
+                            disk,
+                            failed -> Recovery.onOffline(failed, partitions));
             store = opened;
             var peers =
                     new WirePeers(
@@ -191,17 +199,15 @@ public final class BrokerNode implements AutoCloseable {
                             config.nodeId(),
                             link::nodeEpoch,
                             link::image,
-                            NodeMemory.OF_PROCESS.pool(NodeMemory.Use.REPLICATION));
+                            environment.pool(NodeMemory.Use.REPLICATION));
             var replicas = new FetchersByLoop(loops.partitions(), peers::leaderSource, throttle);
             var following =
                     new Partitions(
                             ports(opened, replicas, peers), loops.partitions(), this::configs);
             partitions = following;
-            var compacting =
-                    new Compactor(
-                            following::all,
-                            clock,
-                            CompactorSettings.of(link.image(), configs(link.image())));
+            CompactionRunner compacting =
+                    environment.newCompactor(
+                            following, CompactorSettings.of(link.image(), configs(link.image())));
             compactor = compacting;
             // Before any client connects: until this call, only the rules in this node's
             // configuration file apply.
@@ -214,7 +220,10 @@ public final class BrokerNode implements AutoCloseable {
                 isrChanges.follow(image);
                 compacting.follow(CompactorSettings.of(image, configs(image)));
             });
-            var hungDisks = new HungDisks(DiskProbe::of);
+            var hungDisks =
+                    new HungDisks(path ->
+                            new DiskProbe(
+                                    environment.disk(), path, environment.newWorker("disk-probe")));
             link.fenceWhile(() -> hungDisks.isHung() || following.leadsOfflinePartition());
             link.whenUnfenced(contacts::onConfirmed);
             fetchers = replicas;
@@ -227,7 +236,7 @@ public final class BrokerNode implements AutoCloseable {
                             this::configs,
                             access,
                             security.unauthenticated(),
-                            NodeMemory.OF_PROCESS.pool(NodeMemory.Use.QUEUE_STATE),
+                            environment.pool(NodeMemory.Use.QUEUE_STATE),
                             clock);
             List<ApiHandler> handlers =
                     BrokerHandlers.all(
@@ -242,38 +251,48 @@ public final class BrokerNode implements AutoCloseable {
                             this::compactorActivity,
                             new TransactionPartitions(client, link::image),
                             observer,
-                            NodeMemory.OF_PROCESS.pool(NodeMemory.Use.FETCH_SESSIONS),
+                            environment.pool(NodeMemory.Use.FETCH_SESSIONS),
                             clock,
-                            new SplittableRandom(clock.nanoTime()));
-            var audits = AuditTrail.through(link);
-            listeners =
-                    BrokerListeners.open(
-                            config,
-                            AuditedHandler.around(listener.handlers(), audits, clock),
-                            AuditedHandler.around(handlers, audits, clock),
-                            link::image,
-                            access,
-                            clock,
-                            observer,
-                            security);
-            endpoints = listeners.endpoints();
-            listener.openedAt(endpoints);
-            new PeriodicTasks(
-                            loops,
-                            link,
-                            pauseDetector,
-                            contacts,
-                            hungDisks,
-                            following,
-                            opened,
-                            () -> settings,
-                            config.maintenanceMs())
-                    .begin();
+                            environment.newRandom());
+            listen(handlers);
+            if (environment.runsPeriodicTasks()) {
+                new PeriodicTasks(
+                                loops,
+                                link,
+                                pauseDetector,
+                                contacts,
+                                hungDisks,
+                                following,
+                                opened,
+                                () -> settings,
+                                config.maintenanceMs(),
+                                environment.storageLimits().eraseMs())
+                        .begin();
+            }
             link.declare(config.properties());
             link.register(opened.directoryIds());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private void listen(List<ApiHandler> handlers) throws IOException {
+        var audits = AuditTrail.through(link);
+        var quotas = new ClientQuotas(() -> image().access());
+        var router = new ApiRouter();
+        router.add(List.of(new ApiVersionsHandler(router, nodeId(), link::image)));
+        // The handlers of other roles in this process take precedence over the broker's own.
+        router.add(guarded(listener.handlers(), audits, quotas));
+        router.add(LegacyVersions.wrap(guarded(handlers, audits, quotas), clock));
+        listeners = environment.listen(router, quotas, access);
+        endpoints = listeners.endpoints();
+        listener.openedAt(endpoints);
+    }
+
+    private List<ApiHandler> guarded(
+            List<ApiHandler> handlers, AuditTrail audits, ClientQuotas quotas) {
+        List<ApiHandler> audited = AuditedHandler.around(handlers, audits, clock);
+        return QuotaEnforcer.wrap(ApiAuthorizer.wrap(audited, link::image), quotas, clock);
     }
 
     private PartitionPorts ports(LogStore logs, FetchersByLoop replicas, PeerRecords peers) {
@@ -320,8 +339,6 @@ public final class BrokerNode implements AutoCloseable {
         EffectiveConfigs now = configs(image);
         settings = PeriodicTasks.Settings.of(now);
         throttle.follow(image, now);
-        pauseDetector.setPauseLimit(LeadershipTimeouts.pauseLimitMs(image));
-        contacts.follow(LeadershipTimeouts.deposedLeader(image));
     }
 
     private EffectiveConfigs configs(MetadataImage image) {
@@ -355,6 +372,20 @@ public final class BrokerNode implements AutoCloseable {
         return local == null ? List.of() : List.copyOf(local.all());
     }
 
+    /** Looks up the partitions; null before the broker has discovered its cluster. */
+    public @Nullable Partitions hosted() {
+        return partitions;
+    }
+
+    public ControllerLink link() {
+        return link;
+    }
+
+    /** The number of times that this process was found to have been paused. */
+    public int pauseCount() {
+        return pauseDetector.pauseCount();
+    }
+
     /** Null before the broker has discovered its cluster. */
     public @Nullable Queues queues() {
         return queues;
@@ -372,8 +403,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /** The compactor's statistics; null before the broker has discovered its cluster. */
     public @Nullable CompactorActivity compactorActivity() {
-        Compactor running = compactor;
-        return running == null ? null : running.activity();
+        return compactor.activity();
     }
 
     /** The disk usage of each log directory; empty before the broker has discovered its cluster. */
@@ -396,26 +426,48 @@ public final class BrokerNode implements AutoCloseable {
 
     /** The bound port, or -1 if the broker is not listening. */
     public int port() {
-        BrokerListeners open = listeners;
+        KafkaListeners open = listeners;
         return open == null ? -1 : open.port();
     }
 
     public long heldRequestBytes() {
-        BrokerListeners open = listeners;
+        KafkaListeners open = listeners;
         return open == null ? 0 : open.heldRequestBytes();
+    }
+
+    /** Waits for {@link #shutDown}. */
+    @Override
+    public void close() {
+        shutDown().join();
     }
 
     /**
      * Leaves the cluster, then closes the logs cleanly so that the next start needs no recovery.
+     * Only the first call does anything.
      */
-    @Override
-    public void close() {
+    public CompletableFuture<Void> shutDown() {
         if (!beginToClose()) {
-            return;
+            return CompletableFuture.completedFuture(null);
         }
-        if (store == null || store.prepareShutdown()) {
-            ControlledShutdown.run(link, partitions);
-        }
+        Executor worker = environment.newWorker("broker-shutdown");
+        CompletableFuture<Void> handedOver =
+                store == null || store.prepareShutdown()
+                        ? ControlledShutdown.handOver(link, partitions, client.eventLoop())
+                        : CompletableFuture.completedFuture(null);
+        return handedOver
+                .thenRunAsync(this::disconnect, worker)
+                .thenComposeAsync(
+                        _ -> ControlledShutdown.closeLogs(compactor, store, partitions, worker),
+                        worker)
+                .thenRunAsync(
+                        () -> {
+                            client.close();
+                            loops.close();
+                        },
+                        worker);
+    }
+
+    private void disconnect() {
         link.close();
         if (listeners != null) {
             listeners.close();
@@ -423,9 +475,6 @@ public final class BrokerNode implements AutoCloseable {
         if (fetchers != null) {
             fetchers.close();
         }
-        ControlledShutdown.closeLogs(compactor, store, partitions);
-        client.close();
-        loops.close();
     }
 
     /**

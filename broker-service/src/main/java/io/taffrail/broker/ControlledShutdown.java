@@ -1,18 +1,17 @@
 package io.taffrail.broker;
 
-import io.taffrail.broker.compactor.Compactor;
+import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.partition.Partition;
-import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.store.LogDirStore;
+import io.taffrail.kernel.runtime.TimedExecutor;
 import io.taffrail.protocol.link.ControllerLink;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,55 +33,62 @@ final class ControlledShutdown {
     private ControlledShutdown() {}
 
     /**
-     * Waits, with a timeout, until leadership has moved.
+     * Completes when leadership has moved, or after a timeout.
      *
      * @param partitions null if not created yet
+     * @param timers independent of the broker's loops, which a hung disk can block
      */
-    static void run(ControllerLink link, @Nullable Partitions partitions) {
-        try {
-            link.leave()
-                    .thenCompose(_ ->
-                            partitions == null
-                                    ? CompletableFuture.completedFuture(null)
-                                    : partitions.settled().thenCompose(_ -> linger()))
-                    .get(LEAVE_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.warn(
-                    "the controller did not approve the controlled shutdown: shutting down anyway");
-        }
+    static CompletableFuture<Void> handOver(
+            ControllerLink link, @Nullable Partitions partitions, TimedExecutor timers) {
+        CompletableFuture<Boolean> approved =
+                link.leave()
+                        .thenCompose(_ ->
+                                partitions == null
+                                        ? CompletableFuture.completedFuture(true)
+                                        : partitions.settled().thenCompose(_ -> linger(timers)));
+        return timers.completeOnTimeout(approved, false, LEAVE_MS)
+                .exceptionally(_ -> false)
+                .thenAccept(isApproved -> {
+                    if (!isApproved) {
+                        LOG.warn(
+                                "the controller did not approve the controlled shutdown: shutting down anyway");
+                    }
+                });
     }
 
-    private static CompletableFuture<Void> linger() {
-        return new CompletableFuture<Void>()
-                .completeOnTimeout(null, LINGER_MS, TimeUnit.MILLISECONDS);
+    private static CompletableFuture<Boolean> linger(TimedExecutor timers) {
+        return timers.completeOnTimeout(new CompletableFuture<>(), true, LINGER_MS);
     }
 
     /**
-     * Closes the logs cleanly so that the next start needs no recovery.
+     * Closes the logs cleanly so that the next start needs no recovery. Call on the worker.
      *
      * @param compactor stopped first, because it reads the logs
      * @param logs null if not opened yet
+     * @param worker runs the steps that block
      */
-    static void closeLogs(
-            @Nullable Compactor compactor,
+    static CompletableFuture<Void> closeLogs(
+            CompactionRunner compactor,
             @Nullable LogDirStore logs,
-            @Nullable Partitions partitions) {
-        if (compactor != null) {
-            compactor.close();
-        }
+            @Nullable Partitions partitions,
+            Executor worker) {
+        compactor.close();
         if (logs == null || partitions == null) {
-            return;
+            return CompletableFuture.completedFuture(null);
         }
         logs.stopSyncing();
         var highWatermarks = new HashMap<PartitionName, Long>();
         for (Partition partition : partitions.all()) {
-            PartitionId id = partition.id();
-            var name = new PartitionName(id.topic(), id.partition());
+            PartitionName name = partition.id().name();
             highWatermarks.put(name, partitions.highWatermark(name));
         }
-        partitions.close().join();
+        return partitions
+                .close()
+                .thenRunAsync(() -> closeDirectories(logs, highWatermarks), worker);
+    }
+
+    private static void closeDirectories(
+            LogDirStore logs, Map<PartitionName, Long> highWatermarks) {
         try {
             logs.close(name -> highWatermarks.getOrDefault(name, -1L));
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.disk.DiskProbe;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.link.ControllerLink;
 import java.util.List;
@@ -30,7 +31,6 @@ final class PeriodicTasks {
     private static final long FIRST_RETENTION_MS = 30_000;
 
     private static final long SPACE_CHECK_MS = 500;
-    private static final long ERASE_MS = 30_000;
 
     private final Loop loop;
     private final Loop checkpointLoop;
@@ -43,6 +43,7 @@ final class PeriodicTasks {
     private final LogDirStore logs;
     private final Supplier<Settings> settings;
     private final long maintenanceMs;
+    private final long eraseMs;
     private int pausesLogged;
     private long sinceRetentionMs;
     private boolean hasRunRetention;
@@ -73,7 +74,8 @@ final class PeriodicTasks {
             Partitions partitions,
             LogDirStore logs,
             Supplier<Settings> settings,
-            long maintenanceMs) {
+            long maintenanceMs,
+            long eraseMs) {
         this.loop = loops.link();
         this.checkpointLoop = loops.checkpoints();
         this.link = link;
@@ -85,17 +87,24 @@ final class PeriodicTasks {
         this.logs = logs;
         this.settings = settings;
         this.maintenanceMs = maintenanceMs;
+        this.eraseMs = eraseMs;
     }
 
     /** Starts all tasks; they stop with their loop. Thread-safe. */
     void begin() {
+        link.listen(this::followSessionTimeout);
         loop.schedule(maintenanceMs, this::maintain);
         scheduleRetention();
         scheduleIsrCheck();
         loop.execute(this::beginLivenessChecks);
         loop.execute(this::checkDisks);
         checkpointLoop.execute(() -> repeat(logs::refreshSpace, SPACE_CHECK_MS));
-        checkpointLoop.execute(() -> repeat(logs::eraseDeleted, ERASE_MS));
+        checkpointLoop.execute(() -> repeat(logs::eraseDeleted, eraseMs));
+    }
+
+    private void followSessionTimeout(MetadataImage image) {
+        pauseDetector.setPauseLimit(LeadershipTimeouts.pauseLimitMs(image));
+        contacts.follow(LeadershipTimeouts.deposedLeader(image));
     }
 
     private void repeat(Runnable task, long intervalMs) {

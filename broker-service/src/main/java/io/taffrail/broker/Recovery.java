@@ -4,11 +4,9 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.recovery.DoubtLedger;
 import io.taffrail.broker.recovery.StartCheck;
+import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogDirs;
-import io.taffrail.broker.storage.directory.LogSyncs;
-import io.taffrail.broker.storage.journal.Journal;
-import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.broker.store.LogWork;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,20 +37,22 @@ final class Recovery {
      */
     static LogDirStore openLogs(
             BrokerConfig config,
+            BrokerEnvironment environment,
             MetadataImage image,
             UUID incarnationId,
-            Consumer<LogDirectory> onOffline,
-            Function<LogDirectory, LogSyncs> syncs)
+            DiskObserver observer,
+            Consumer<LogDirectory> onOffline)
             throws IOException {
-        Disk disk = Disk.real();
+        Disk disk = environment.disk();
         List<Path> paths = config.logDirectories();
         var check = StartCheck.run(disk, paths, config.nodeId(), image, config.acceptedLosses());
-        LogWork work = LogWork.onThreads();
+        LogWork work = environment.newLogWork();
+        BrokerEnvironment.StorageLimits storage = environment.storageLimits();
         var limits =
                 new VolumeLimits(
                         config.diskFreeBytesMin(),
-                        VolumeLimits.BY_SIZE,
-                        OpenFiles.ofProcess(),
+                        storage.reserveBytes(),
+                        storage.openFiles(),
                         work.deletions());
         LogDirs dirs =
                 LogDirs.open(
@@ -61,9 +60,9 @@ final class Recovery {
                         paths,
                         config.nodeId(),
                         image.clusterId(),
-                        UUID::randomUUID,
-                        onOffline,
-                        Journal.Size.DEFAULT,
+                        environment::newId,
+                        onOffline.andThen(observer::onOffline),
+                        storage.journal(),
                         limits);
         dirs.unopened()
                 .forEach((path, why) ->
@@ -71,8 +70,8 @@ final class Recovery {
         return new LogDirStore(
                 dirs,
                 DoubtLedger.begin(dirs, check, incarnationId),
-                syncs,
-                NodeMemory.OF_PROCESS.pool(NodeMemory.Use.PRODUCER_STATE),
+                directory -> environment.newSyncs(directory, observer),
+                environment.pool(NodeMemory.Use.PRODUCER_STATE),
                 work);
     }
 

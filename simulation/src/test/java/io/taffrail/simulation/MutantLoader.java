@@ -29,6 +29,8 @@ public final class MutantLoader extends ClassLoader {
         /** Returns immediately, with null, an empty optional or list, 0 or false. */
         NOTHING,
         TRUE,
+        /** Returns a completed future, so that the next step starts too early. */
+        COMPLETED,
         /** Returns the first constant of the method's enum return type. */
         FIRST_CONSTANT
     }
@@ -104,6 +106,13 @@ public final class MutantLoader extends ClassLoader {
         ClassDesc returned = type.returnType();
         switch (behaviour) {
             case TRUE -> code.iconst_1().ireturn();
+            case COMPLETED ->
+                    code.aconst_null()
+                            .invokestatic(
+                                    returned,
+                                    "completedFuture",
+                                    MethodTypeDesc.of(returned, ConstantDescs.CD_Object))
+                            .areturn();
             case FIRST_CONSTANT ->
                     code.invokestatic(returned, "values", MethodTypeDesc.of(returned.arrayType()))
                             .iconst_0()

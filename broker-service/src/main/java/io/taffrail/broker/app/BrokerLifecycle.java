@@ -2,6 +2,7 @@ package io.taffrail.broker.app;
 
 import io.taffrail.broker.BrokerConfig;
 import io.taffrail.broker.BrokerNode;
+import io.taffrail.broker.MachineEnvironment;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -52,7 +53,12 @@ public final class BrokerLifecycle implements SmartLifecycle {
         security = opened;
         var started =
                 new BrokerNode(
-                        resolved, Clock.system(), metrics.requests(), metrics, listener, opened);
+                        resolved,
+                        new MachineEnvironment(resolved, metrics.requests(), opened),
+                        metrics.requests(),
+                        metrics,
+                        listener,
+                        opened);
         node = started;
         metrics.observe(started, resolved.nodeId());
         started.start();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Compacts a broker's logs on dedicated threads, dirtiest first. A log that fails to compact is
  * skipped for a while, and the others continue.
  */
-public final class Compactor implements AutoCloseable {
+public final class Compactor implements CompactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long RETRY_FAILED_MS = 60_000;
@@ -66,7 +66,7 @@ public final class Compactor implements AutoCloseable {
         follow(settings);
     }
 
-    /** Applies new settings. Thread-safe. */
+    @Override
     public synchronized void follow(CompactorSettings next) {
         settings = next;
         rate.limit(next.bytesPerS());
@@ -100,6 +100,7 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
+    @Override
     public CompactorActivity activity() {
         return statistics.activity(settings.threads());
     }
@@ -245,7 +246,6 @@ public final class Compactor implements AutoCloseable {
         throw new StoppingException();
     }
 
-    /** Returns when no thread reads a log any more, so that the logs can be closed. */
     @Override
     public void close() {
         closing.countDown();

@@ -36,6 +36,11 @@ public final class PauseDetector {
         this.lastTickNs = clock.nanoTime();
     }
 
+    /** Detects no pause until {@link #setPauseLimit} is called. */
+    public PauseDetector(Clock clock) {
+        this(clock, Long.MAX_VALUE / 1_000_000);
+    }
+
     /** Changes the maximum time between ticks. */
     public void setPauseLimit(long silenceMaxMs) {
         silenceMaxNs = silenceMaxMs * 1_000_000;

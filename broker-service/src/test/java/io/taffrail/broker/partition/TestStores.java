@@ -3,8 +3,8 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.recovery.DoubtLedger;
 import io.taffrail.broker.recovery.StartCheck;
 import io.taffrail.broker.storage.directory.DiskObserver;
-import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.broker.storage.directory.ThreadedCommit;
 import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -24,6 +24,6 @@ final class TestStores {
         return new LogDirStore(
                 dirs,
                 DoubtLedger.begin(dirs, check, UUID.randomUUID()),
-                directory -> new GroupCommit(directory, Clock.system(), DiskObserver.NONE));
+                directory -> new ThreadedCommit(directory, Clock.system(), DiskObserver.NONE));
     }
 }

@@ -177,6 +177,9 @@ public final class ClusterChecker {
             for (int p = 0; p < committed.length; p++) {
                 hasChanged |= check(broker, here, p);
             }
+            if (hasChanged && incarnation != null && incarnation.hasDetectedPause()) {
+                mark(CoveredPath.BROKER_DOUBTED_ITSELF);
+            }
         }
         if (hasChanged) {
             checkElectableReplicas();
@@ -191,6 +194,9 @@ public final class ClusterChecker {
             return false;
         }
         markGrowth(replica, view);
+        if (view.isIsolated()) {
+            mark(CoveredPath.LEADER_ISOLATED);
+        }
         replica.observe(view);
         if (view.leaderEpoch() >= 0) {
             checkVisible(broker.id(), p, replica, view);

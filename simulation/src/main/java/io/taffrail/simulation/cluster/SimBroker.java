@@ -106,8 +106,7 @@ public final class SimBroker {
         isStopping = false;
         isRestartPending = false;
         incarnationCount++;
-        var begun =
-                new SimBrokerIncarnation(world, id, address, disk, clock, syncNsMax, properties);
+        var begun = new SimBrokerIncarnation(world, this, syncNsMax, properties);
         incarnation = begun;
         begun.start(this::restart);
     }

@@ -1,5 +1,6 @@
 package io.taffrail.simulation.cluster;
 
+import io.taffrail.broker.compactor.CompactionRunner;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionCompaction;
 import io.taffrail.broker.partition.Partitions;
@@ -8,6 +9,7 @@ import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Next;
 import java.io.IOException;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Compacts a broker's logs as the compactor threads do: one step at a time, interleaved with other
  * events.
  */
-final class SimCompactor {
+final class SimCompactor implements CompactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(SimCompactor.class);
     private static final CompactionLimits LIMITS = new CompactionLimits(1 << 14, 0.9, 2_000);
@@ -27,6 +29,8 @@ final class SimCompactor {
     private final ClusterChecker checker;
     private final Random random;
     private boolean isBusy;
+    private boolean isClosed;
+    private @Nullable LogCompaction running;
 
     SimCompactor(Partitions partitions, SimProcess process, ClusterChecker checker, Random random) {
         this.partitions = partitions;
@@ -35,11 +39,14 @@ final class SimCompactor {
         this.random = random;
     }
 
-    /** Checks periodically for partitions to compact, until the process exits. */
+    /** Checks periodically for partitions to compact, until this is closed. */
     void begin() {
         process.after(
                 CHECK_INTERVAL_NS,
                 () -> {
+                    if (isClosed) {
+                        return;
+                    }
                     if (!isBusy) {
                         partitions.all().stream()
                                 .map(Partition::compacting)
@@ -53,7 +60,7 @@ final class SimCompactor {
         partition
                 .due()
                 .thenAccept(due -> {
-                    if (due != null && !isBusy) {
+                    if (due != null && !isBusy && !isClosed) {
                         isBusy = true;
                         partition
                                 .begin(LIMITS)
@@ -61,6 +68,7 @@ final class SimCompactor {
                                     if (begun == null) {
                                         isBusy = false;
                                     } else {
+                                        running = begun;
                                         later(partition, begun);
                                     }
                                 });
@@ -73,6 +81,10 @@ final class SimCompactor {
     }
 
     private void step(PartitionCompaction partition, LogCompaction compaction) {
+        if (isClosed) {
+            close(compaction);
+            return;
+        }
         try {
             Next next = compaction.step();
             switch (next) {
@@ -99,7 +111,19 @@ final class SimCompactor {
         }
     }
 
+    @Override
+    public void close() {
+        isClosed = true;
+        if (running != null) {
+            close(running);
+        }
+    }
+
     private void close(LogCompaction compaction) {
+        if (running != compaction) {
+            return;
+        }
+        running = null;
         isBusy = false;
         try {
             compaction.close();

@@ -80,6 +80,10 @@ public final class SimControllers {
         setLeader(true);
     }
 
+    NodeAddress address() {
+        return address;
+    }
+
     /** The settings of the link of a node that listens at that address. */
     public LinkConfig linkOf(int nodeId, UUID incarnationId, NodeAddress at) {
         return new LinkConfig(

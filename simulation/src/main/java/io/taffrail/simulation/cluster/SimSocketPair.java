@@ -133,6 +133,12 @@ final class SimSocketPair implements MemoryConnection.Client {
         transmit(server, client, () -> fail("closed the connection: " + why));
     }
 
+    void closeByServer() {
+        accepted.close();
+        onClosed(null);
+        server.forget(this);
+    }
+
     void closeByClient() {
         transmit(client, server, accepted::close);
         server.forget(this);

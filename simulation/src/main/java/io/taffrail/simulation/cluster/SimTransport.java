@@ -89,6 +89,17 @@ public final class SimTransport implements Transport {
         router.add(ApiAuthorizer.wrap(handlers, image).stream().map(Observed::new).toList());
     }
 
+    /** Serves handlers that already authorize their requests. */
+    void serve(ApiRouter handlers) {
+        router.add(handlers.handlers().stream().map(Observed::new).toList());
+    }
+
+    /** Rejects new connections, and closes the accepted ones. */
+    void stopListening(NodeAddress address) {
+        network.listeners().remove(address, this);
+        List.copyOf(incoming).forEach(SimSocketPair::closeByServer);
+    }
+
     /** Sends those requests again up to two seconds later, as an abandoned connection can. */
     public void repeatLater(Predicate<ApiMessage> requests) {
         isRepeated = requests;

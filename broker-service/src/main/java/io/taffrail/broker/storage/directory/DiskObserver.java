@@ -1,7 +1,7 @@
 package io.taffrail.broker.storage.directory;
 
 /**
- * Receives disk latencies for metrics. Called on the thread that did the I/O, so it must be fast.
+ * Receives disk latencies and failures. Called on the thread that did the I/O, so it must be fast.
  */
 public interface DiskObserver {
 
@@ -19,4 +19,7 @@ public interface DiskObserver {
 
     /** A log was synced up to its end offset. */
     void onSynced(long tookNs);
+
+    /** A log directory has failed, and is offline from now on. */
+    default void onOffline(LogDirectory directory) {}
 }

@@ -2,13 +2,11 @@ package io.taffrail.broker.storage.directory;
 
 import io.taffrail.broker.storage.journal.CommitPlan;
 import io.taffrail.broker.storage.journal.Journal;
-import io.taffrail.broker.storage.journal.JournalCheckpointer;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
-import io.taffrail.kernel.runtime.OwnProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,28 +14,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Makes the logs of a directory durable, so that loops never wait for a disk. One thread writes all
- * waiting tails to the {@link Journal} while the next ones accumulate. Logs that need their own
- * files synced run in parallel on other threads, and do not delay the journal.
+ * Makes the logs of a directory durable, so that loops never wait for a disk. The committer writes
+ * all waiting tails to the {@link Journal} while the next ones accumulate. Logs that need their own
+ * files synced run in parallel, and do not delay the journal.
+ *
+ * <p>This class makes the decisions. A subclass only provides the threads ({@link ThreadedCommit}),
+ * or the events of a simulation.
  *
  * <p>The queues need no limit, since each log has at most one sync in progress.
  */
-public final class GroupCommit implements LogSyncs {
-    private static final long FULL_DISK_RETRY_MS = 1000;
-    private static final int FILE_SYNCS_MAX = 8;
-    private static final long IDLE_THREAD_SECONDS = 10;
+public abstract class GroupCommit implements LogSyncs {
 
-    private final Thread thread;
-    private final ThreadPoolExecutor fileSyncs;
+    private static final long FULL_DISK_RETRY_MS = 1000;
+
+    private final LogDirectory directory;
     private final Journal journal;
-    private final JournalCheckpointer checkpointer;
     private final CommitPlan plan;
     private final Clock clock;
     private final DiskObserver observer;
@@ -56,25 +50,25 @@ public final class GroupCommit implements LogSyncs {
     /**
      * @param observer receives the duration of each sync
      */
-    public GroupCommit(LogDirectory directory, Clock clock, DiskObserver observer) {
+    protected GroupCommit(LogDirectory directory, Clock clock, DiskObserver observer) {
+        this.directory = directory;
         this.clock = clock;
         this.observer = observer;
         journal = directory.journal();
         plan = new CommitPlan(journal.roomBytes());
-        String name = String.valueOf(directory.path().getFileName());
-        checkpointer = new JournalCheckpointer(name, journal, directory::fail);
-        fileSyncs =
-                new ThreadPoolExecutor(
-                        FILE_SYNCS_MAX,
-                        FILE_SYNCS_MAX,
-                        IDLE_THREAD_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        Thread.ofPlatform().name("file-sync-" + name + "-", 0).daemon().factory());
-        fileSyncs.allowCoreThreadTimeOut(true);
-        thread = Thread.ofPlatform().name("sync-" + name).daemon().start(this::run);
-        OwnProcess.requireThread(thread, () -> closed);
     }
+
+    /** Makes the committer call {@link #commitWaiting} soon. */
+    protected abstract void wakeCommitter();
+
+    /** Makes the checkpointer call {@link #checkpoint} soon. */
+    protected abstract void wakeCheckpointer();
+
+    /** Runs the job outside the loops and the committer. */
+    protected abstract void runFileSync(Runnable job);
+
+    /** Returns after one more {@link #commitWaiting}, once all file syncs have run. */
+    protected abstract void finish();
 
     @Override
     public synchronized void request(PartitionLog log, Loop loop, Runnable onSynced) {
@@ -102,7 +96,7 @@ public final class GroupCommit implements LogSyncs {
                 return;
             }
         }
-        LockSupport.unpark(thread);
+        wakeCommitter();
     }
 
     private synchronized List<Sync> takeWaiting() {
@@ -114,19 +108,15 @@ public final class GroupCommit implements LogSyncs {
         return taken;
     }
 
-    /** This thread is never interrupted: that would close the file that is being written. */
-    private void run() {
-        while (true) {
-            boolean isLast = closed;
-            List<Sync> syncs = takeWaiting();
-            plan.frames(syncs, Sync::task).forEach(this::commit);
-            if (isLast) {
-                return;
-            }
-            if (syncs.isEmpty()) {
-                LockSupport.park(this);
-            }
-        }
+    /**
+     * Commits the syncs that are waiting. Called by one thread.
+     *
+     * @return false if there were none
+     */
+    protected final boolean commitWaiting() {
+        List<Sync> syncs = takeWaiting();
+        plan.frames(syncs, Sync::task).forEach(this::commit);
+        return !syncs.isEmpty();
     }
 
     private void commit(List<Sync> syncs) {
@@ -140,11 +130,24 @@ public final class GroupCommit implements LogSyncs {
             }
             observer.onSynced(clock.nanoTime() - beganNs);
             onLoops(syncs, this::complete);
-            checkpointer.afterCommit();
+            if (journal.needsCheckpoint()) {
+                wakeCheckpointer();
+            }
         } catch (IOException e) {
             onLoops(syncs, sync -> sync.log.failSync(sync.task, e));
         } catch (RuntimeException | Error bug) {
             syncs.getFirst().loop.execute(thrown(bug));
+        }
+    }
+
+    /** Syncs the segments in the journal's full files, so that commits rarely wait for that. */
+    protected final void checkpoint() {
+        try {
+            journal.checkpoint();
+        } catch (DiskFullException e) {
+            // No file descriptor was available. The next commit retries.
+        } catch (IOException e) {
+            directory.fail(e);
         }
     }
 
@@ -158,7 +161,7 @@ public final class GroupCommit implements LogSyncs {
     }
 
     private void syncFiles(Sync sync) {
-        fileSyncs.execute(() -> sync.loop.execute(outcome(sync)));
+        runFileSync(() -> sync.loop.execute(outcome(sync)));
     }
 
     /** Syncs one log, and returns the follow-up task for its loop. */
@@ -200,24 +203,16 @@ public final class GroupCommit implements LogSyncs {
         job.loop.schedule(FULL_DISK_RETRY_MS, () -> request(job.log, job.loop, job.onSynced));
     }
 
-    /**
-     * Stops the threads after they have completed every started sync, because its log is waiting
-     * for it.
-     */
+    protected final boolean isClosed() {
+        return closed;
+    }
+
+    /** Completes every started sync, because its log is waiting for it. */
     @Override
-    public void close() {
+    public final void close() {
         synchronized (this) {
             closed = true;
         }
-        LockSupport.unpark(thread);
-        try {
-            thread.join();
-            // Not close(), which interrupts the syncs if this thread is interrupted.
-            fileSyncs.shutdown();
-            var unused = fileSyncs.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        checkpointer.close();
+        finish();
     }
 }

@@ -1,10 +1,7 @@
 package io.taffrail.broker.storage.journal;
 
-import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.runtime.OwnProcess;
-import java.io.IOException;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 
 /**
  * The thread that syncs the segments in a journal's full files, so that commits rarely wait for it.
@@ -12,29 +9,26 @@ import java.util.function.Consumer;
 public final class JournalCheckpointer implements AutoCloseable {
 
     private final Journal journal;
-    private final Consumer<IOException> onFailure;
+    private final Runnable checkpoint;
     private final Semaphore work = new Semaphore(0);
     private final Thread thread;
     private volatile boolean isClosed;
 
     /**
      * @param name the directory's name, used in the thread name
-     * @param onFailure called on this thread if the disk fails
+     * @param checkpoint runs on this thread after {@link #wake}
      */
-    public JournalCheckpointer(String name, Journal journal, Consumer<IOException> onFailure) {
+    public JournalCheckpointer(String name, Journal journal, Runnable checkpoint) {
         this.journal = journal;
-        this.onFailure = onFailure;
+        this.checkpoint = checkpoint;
         journal.syncSegmentsOn(
                 task -> Thread.ofPlatform().name("checkpoint-" + name).daemon().start(task));
         thread = Thread.ofPlatform().name("checkpoint-" + name).daemon().start(this::run);
         OwnProcess.requireThread(thread, () -> isClosed);
     }
 
-    /** Call after each commit. */
-    public void afterCommit() {
-        if (journal.needsCheckpoint()) {
-            work.release();
-        }
+    public void wake() {
+        work.release();
     }
 
     private void run() {
@@ -43,18 +37,12 @@ public final class JournalCheckpointer implements AutoCloseable {
             work.acquireUninterruptibly();
             work.drainPermits();
             if (!isClosed) {
-                try {
-                    if (isFirst) {
-                        // Only a journal that fills its files is worth the time and memory.
-                        isFirst = false;
-                        journal.useHugePage();
-                    }
-                    journal.checkpoint();
-                } catch (DiskFullException e) {
-                    // No file descriptor was available. The next commit retries.
-                } catch (IOException e) {
-                    onFailure.accept(e);
+                if (isFirst) {
+                    // Only a journal that fills its files is worth the time and memory.
+                    isFirst = false;
+                    journal.useHugePage();
                 }
+                checkpoint.run();
             }
         }
     }

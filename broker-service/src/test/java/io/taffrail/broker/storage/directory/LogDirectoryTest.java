@@ -191,7 +191,7 @@ class LogDirectoryTest {
         var loop = new ThreadLoop("log", 1000, Clock.system(), failure::set);
         LogDirectory directory = open();
         PartitionLog log = openLog(directory);
-        try (var commit = new GroupCommit(directory, Clock.system(), DiskObserver.NONE)) {
+        try (var commit = new ThreadedCommit(directory, Clock.system(), DiskObserver.NONE)) {
             for (int i = 0; i < 500; i++) {
                 loop.execute(() -> {
                     append(log, 1);
@@ -222,7 +222,7 @@ class LogDirectoryTest {
                         size,
                         VolumeLimits.none());
         PartitionLog log = openLog(directory);
-        try (var commit = new GroupCommit(directory, Clock.system(), DiskObserver.NONE)) {
+        try (var commit = new ThreadedCommit(directory, Clock.system(), DiskObserver.NONE)) {
             for (int i = 0; i < 100; i++) {
                 var synced = new CompletableFuture<Void>();
                 loop.execute(() -> {
@@ -271,7 +271,7 @@ class LogDirectoryTest {
                         }
                     }
                 };
-        try (var commit = new GroupCommit(directory, Clock.system(), firstSyncHangs)) {
+        try (var commit = new ThreadedCommit(directory, Clock.system(), firstSyncHangs)) {
             loop.execute(() -> {
                 append(slow, 1);
                 requestUntilClean(commit, slow, loop);
@@ -325,7 +325,7 @@ class LogDirectoryTest {
                         throw (RuntimeException) bug;
                     }
                 };
-        try (var commit = new GroupCommit(directory, Clock.system(), faulty)) {
+        try (var commit = new ThreadedCommit(directory, Clock.system(), faulty)) {
             loop.execute(() -> {
                 append(log, 1);
                 commit.request(log, loop, () -> {});
@@ -340,7 +340,7 @@ class LogDirectoryTest {
         var failure = new AtomicReference<Throwable>();
         var loop = new ThreadLoop("logs", 1000, Clock.system(), failure::set);
         LogDirectory directory = open();
-        var commit = new GroupCommit(directory, Clock.system(), DiskObserver.NONE);
+        var commit = new ThreadedCommit(directory, Clock.system(), DiskObserver.NONE);
         for (int i = 0; i < 20; i++) {
             PartitionLog log =
                     directory.openLog(
@@ -379,7 +379,7 @@ class LogDirectoryTest {
         LogDirectory directory = open();
         for (int round = 0; round < 30; round++) {
             List<PartitionLog> logs = openMany(directory, round);
-            var commit = new GroupCommit(directory, Clock.system(), DiskObserver.NONE);
+            var commit = new ThreadedCommit(directory, Clock.system(), DiskObserver.NONE);
             var asking = new CountDownLatch(1);
             var requested = new CompletableFuture<Void>();
             loop.execute(() -> {

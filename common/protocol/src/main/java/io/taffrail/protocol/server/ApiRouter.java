@@ -27,6 +27,10 @@ public final class ApiRouter {
         return handlers.get(key);
     }
 
+    public List<ApiHandler> handlers() {
+        return List.copyOf(handlers.values());
+    }
+
     /** The APIs that this listener supports, ordered by key. */
     public List<ApiRange> ranges() {
         return handlers.values().stream()

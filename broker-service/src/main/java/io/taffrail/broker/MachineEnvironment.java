@@ -1,0 +1,141 @@
+package io.taffrail.broker;
+
+import io.taffrail.broker.compactor.CompactionRunner;
+import io.taffrail.broker.compactor.Compactor;
+import io.taffrail.broker.compactor.CompactorSettings;
+import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.directory.LogSyncs;
+import io.taffrail.broker.storage.directory.ThreadedCommit;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.volume.OpenFiles;
+import io.taffrail.broker.storage.volume.VolumeLimits;
+import io.taffrail.broker.store.LogWork;
+import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.kernel.runtime.OwnProcess;
+import io.taffrail.kernel.runtime.ThreadLoop;
+import io.taffrail.protocol.access.ClientQuotas;
+import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.security.NodeSecurity;
+import io.taffrail.protocol.server.ApiRouter;
+import io.taffrail.protocol.server.RequestObserver;
+import java.io.IOException;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The threads, sockets, files and memory of this process.
+ *
+ * @param observer receives the requests of the listeners
+ * @param security the settings for connections to other nodes and for client authentication
+ */
+public record MachineEnvironment(
+        BrokerConfig config, RequestObserver observer, NodeSecurity security)
+        implements BrokerEnvironment {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MachineEnvironment.class);
+    private static final int MAILBOX_LIMIT = 100_000;
+    private static final long ERASE_MS = 30_000;
+    private static final long IDLE_THREAD_MS = 2_000;
+
+    @Override
+    public Clock clock() {
+        return Clock.system();
+    }
+
+    @Override
+    public UUID newId() {
+        return UUID.randomUUID();
+    }
+
+    @Override
+    public RandomGenerator newRandom() {
+        return new SplittableRandom(clock().nanoTime());
+    }
+
+    @Override
+    public SharedPool pool(NodeMemory.Use use) {
+        return NodeMemory.OF_PROCESS.pool(use);
+    }
+
+    @Override
+    public Disk disk() {
+        return Disk.real();
+    }
+
+    @Override
+    public StorageLimits storageLimits() {
+        return new StorageLimits(
+                Journal.Size.DEFAULT, VolumeLimits.BY_SIZE, OpenFiles.ofProcess(), ERASE_MS);
+    }
+
+    @Override
+    public Loop newLoop(String name) {
+        // A task that throws leaves its state inconsistent; continuing could acknowledge invalid
+        // data.
+        return new ThreadLoop(
+                name,
+                MAILBOX_LIMIT,
+                clock(),
+                failure -> {
+                    LOG.error("unexpected error in {}; shutting down this broker", name, failure);
+                    OwnProcess.exitAfterBug();
+                });
+    }
+
+    @Override
+    public Executor newWorker(String name) {
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                IDLE_THREAD_MS,
+                TimeUnit.MILLISECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    @Override
+    public LogWork newLogWork() {
+        return LogWork.onThreads();
+    }
+
+    @Override
+    public LogSyncs newSyncs(LogDirectory directory, DiskObserver latencies) {
+        return new ThreadedCommit(directory, clock(), latencies);
+    }
+
+    @Override
+    public CompactionRunner newCompactor(Partitions partitions, CompactorSettings settings) {
+        return new Compactor(partitions::all, clock(), settings);
+    }
+
+    @Override
+    public NodeClient newClient(Supplier<MetadataImage> images) {
+        ClientConfig named = ClientConfig.named("broker-" + config.nodeId());
+        return new NodeClient(
+                named, named::clientId, security, config.controllers()::contains, images);
+    }
+
+    @Override
+    public KafkaListeners listen(
+            ApiRouter router, ClientQuotas quotas, Supplier<AccessRules> access)
+            throws IOException {
+        return BrokerListeners.open(config, router, quotas, access, clock(), observer, security);
+    }
+}
