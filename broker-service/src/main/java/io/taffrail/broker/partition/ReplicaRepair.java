@@ -215,15 +215,18 @@ final class ReplicaRepair {
                             this::compactionsOfThisEpoch,
                             plan,
                             peers(),
-                            (peer, offset) ->
-                                    noteDeleted(
-                                            peer,
-                                            ports.peers()
-                                                    .readCommitted(peer, id, begunInEpoch, offset)),
+                            (peer, offset) -> noteDeleted(peer, readFor(plan, peer, offset)),
                             ports.clock()::nowMs,
                             this::onRewritten)
                     .advance();
         }
+    }
+
+    /** A log that was never compacted keeps its aborted records, as the other replicas do. */
+    private CompletableFuture<ByteBuffer> readFor(RewritePlan plan, int peer, long offset) {
+        return plan.isForCompactedLog()
+                ? ports.peers().readCommitted(peer, id, begunInEpoch, offset)
+                : ports.peers().read(peer, id, begunInEpoch, offset);
     }
 
     private @Nullable Compactions compactionsOfThisEpoch() {

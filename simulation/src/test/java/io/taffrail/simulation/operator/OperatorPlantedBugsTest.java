@@ -42,6 +42,7 @@ class OperatorPlantedBugsTest {
         "DeleteRecords does not wait for followers, DELETE_RECORDS, broker.replication.LeaderState, isLogStartOffsetReplicated, TRUE",
         "compaction outlives its policy, CLEANUP_POLICY, broker.storage.compact.LogCompaction, isCancelled, NOTHING",
         "a replica that missed a tombstone keeps the key, OLDER_COPY, protocol.records.ExpiryMark, isOnAny, NOTHING",
+        "a repair drops aborted records, TRUNCATED_SEGMENT, broker.storage.log.RewritePlan, isForCompactedLog, TRUE",
         "compaction hides a truncated segment, TRUNCATED_SEGMENT, broker.storage.segment.SegmentBatches, requireEndAt, NOTHING",
     })
     void isFoundBySome(

@@ -29,6 +29,7 @@ public final class RewritePlan {
     private final LogState state;
     private final Inspection damage;
     private final BooleanSupplier isCancelled;
+    private final boolean isForCompactedLog;
 
     /** Searched from newest to oldest. */
     private final List<Segment> segments;
@@ -40,6 +41,7 @@ public final class RewritePlan {
         this.state = state;
         this.damage = damage;
         this.isCancelled = isCancelled;
+        this.isForCompactedLog = state.mayBeCompacted();
         this.segments = new ArrayList<>(state.segments);
         if (!state.mayBeCompacted()) {
             segments.removeIf(each ->
@@ -116,6 +118,11 @@ public final class RewritePlan {
 
     Inspection damage() {
         return damage;
+    }
+
+    /** Whether the log may have dropped the markers of records that another replica still has. */
+    public boolean isForCompactedLog() {
+        return isForCompactedLog;
     }
 
     public boolean isCancelled() {

@@ -138,8 +138,9 @@ public final class SegmentRewrite {
             return true;
         }
         if (RewritePlan.hasLostRecords(header) && !state.mayBeCompacted()) {
-            // The next attempt is planned for a compacted log.
+            // Cancels this plan. The next attempt is planned for a compacted log.
             state.markCompactedInPart();
+            state.generation.incrementAndGet();
             return false;
         }
         boolean isGap = GapBatch.isGap(header);
