@@ -12,7 +12,9 @@ const client = join(dist, "client.js");
 const BYTES_MIN = 1_024;
 
 copyFileSync(join(dist, "..", "..", "clients", "typescript", "dist", "client.js"), client);
-const files = readdirSync(assets).filter((name) => /\.(js|css|svg)$/.test(name)).map((name) => join(assets, name));
+const files = readdirSync(assets)
+  .filter((name) => /\.(js|css|svg)$/.test(name))
+  .map((name) => join(assets, name));
 for (const file of [client, ...files]) {
   const content = readFileSync(file);
   if (content.length < BYTES_MIN) continue;

@@ -15,13 +15,19 @@ const client = { inputs: CLIENT_SOURCES, stamp: `${CLIENT}/dist/.built-from`, co
 const steps = {
   client,
   build: { inputs: SOURCES, stamp: "dist/.built-from", commands: [["run", "build"]] },
-  test: { inputs: [...SOURCES, ".oxlintrc.json", "test", "dev", `${CLIENT}/test`, "../examples/live-orders"], stamp: "target/.tested", commands: [["run", "lint"], ["test"], ["run", "test:client"]] },
+  test: {
+    inputs: [...SOURCES, ".oxlintrc.json", ".oxfmtrc.json", "test", "dev", `${CLIENT}/test`, "../examples/live-orders"],
+    stamp: "target/.tested",
+    commands: [["run", "lint"], ["test"], ["run", "test:client"]],
+  },
 };
 
 function filesBelow(path) {
   if (!existsSync(path)) return [];
   if (statSync(path).isFile()) return [path];
-  return readdirSync(path).toSorted().flatMap((name) => filesBelow(join(path, name)));
+  return readdirSync(path)
+    .toSorted()
+    .flatMap((name) => filesBelow(join(path, name)));
 }
 
 function fingerprint(inputs) {
@@ -41,7 +47,11 @@ function note(stamp, print) {
 
 function npm(...words) {
   // A step prints only errors.
-  const run = spawnSync("npm", [...words, words[0] === "ci" ? "--loglevel=error" : "--silent"], { cwd: home, stdio: "inherit", shell: process.platform === "win32" });
+  const run = spawnSync("npm", [...words, words[0] === "ci" ? "--loglevel=error" : "--silent"], {
+    cwd: home,
+    stdio: "inherit",
+    shell: process.platform === "win32",
+  });
   if (run.error) fail(`npm cannot be run (${run.error.message}): install Node ${NODE_MAJOR_MIN} or later with npm`);
   if (run.status !== 0) fail(`npm ${words.join(" ")} failed in web-ui: its message is above`);
 }

@@ -16,9 +16,15 @@ const REPLACE_MS = 40_000;
 
 async function fill() {
   for (let first = 0; first < count; first += RECORDS_PER_POST) {
-    const lines = Array.from({ length: Math.min(RECORDS_PER_POST, count - first) }, (_, n) => JSON.stringify({ n: first + n, note: "x".repeat(80) }));
+    const lines = Array.from({ length: Math.min(RECORDS_PER_POST, count - first) }, (_, n) =>
+      JSON.stringify({ n: first + n, note: "x".repeat(80) }),
+    );
     const headers = { "Content-Type": "application/x-ndjson", Prefer: "return=minimal" };
-    const response = await fetch(`${url}/topics/${topic}/records?partition=0`, { method: "POST", headers, body: lines.join("\n") });
+    const response = await fetch(`${url}/topics/${topic}/records?partition=0`, {
+      method: "POST",
+      headers,
+      body: lines.join("\n"),
+    });
     check(response.ok, `a POST returned ${response.status}: ${await response.text()}`);
   }
 }
@@ -48,7 +54,7 @@ function work({ address, count, workUs }, Socket = globalThis.WebSocket) {
       if (type === "error") fail(data);
       if (type === "record") {
         if (offset !== received++) fail(`offset ${offset} is out of order`);
-        for (const until = performance.now() + workUs / 1000; performance.now() < until; );
+        for (const until = performance.now() + workUs / 1000; performance.now() < until;);
         socket.send(JSON.stringify({ type: "ack", offsets: [{ topic, partition, offset }] }));
       }
       if (type === "acked" && ++acked === count) {
@@ -60,7 +66,10 @@ function work({ address, count, workUs }, Socket = globalThis.WebSocket) {
 }
 
 async function inBrowser(options) {
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+  const browser = await chromium.launch({
+    executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+    args: ["--no-sandbox"],
+  });
   try {
     const page = await browser.newPage();
     await page.goto(`${url}/v3/clusters`);
@@ -72,7 +81,9 @@ async function inBrowser(options) {
 
 async function committed(group) {
   const clusters = await (await fetch(`${url}/v3/clusters`)).json();
-  const lags = await (await fetch(`${url}/v3/clusters/${clusters.data[0].cluster_id}/consumer-groups/${group}/lags`)).json();
+  const lags = await (
+    await fetch(`${url}/v3/clusters/${clusters.data[0].cluster_id}/consumer-groups/${group}/lags`)
+  ).json();
   return lags.data.find((lag) => lag.partition_id === 0)?.current_offset;
 }
 

@@ -26,16 +26,30 @@ export async function until(what, isSo) {
 function connectWorker(port, connectors) {
   return createServer((request, response) => {
     const [, , name, action] = new URL(request.url, "http://localhost").pathname.split("/");
-    const reply = (status, body) => response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
-    const about = ([each, state]) => [each, { status: { name: each, type: "sink", connector: { state, worker_id: "w" }, tasks: [] }, info: { name: each, type: "sink", config: { "connector.class": "Sink" }, tasks: [] } }];
+    const reply = (status, body) =>
+      response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
+    const about = ([each, state]) => [
+      each,
+      {
+        status: { name: each, type: "sink", connector: { state, worker_id: "w" }, tasks: [] },
+        info: { name: each, type: "sink", config: { "connector.class": "Sink" }, tasks: [] },
+      },
+    ];
     if (name === undefined) return reply(200, Object.fromEntries([...connectors].map(about)));
     if (!connectors.has(name)) return reply(404, { error_code: 404, message: `Connector ${name} not found` });
     if (action === "pause") connectors.set(name, "PAUSED");
     return reply(202, {});
-  }).listen(port, "127.0.0.1").unref();
+  })
+    .listen(port, "127.0.0.1")
+    .unref();
 }
 
-const request = (url, method, path, body) => fetch(new URL(path, url), { method, headers: { "Content-Type": "application/json" }, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
+const request = (url, method, path, body) =>
+  fetch(new URL(path, url), {
+    method,
+    headers: { "Content-Type": "application/json" },
+    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+  });
 
 /** Sends requests that must succeed. */
 export const apiOf = (url) => async (method, path, body) => {
@@ -55,11 +69,21 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const press = (name) => page.locator("main").getByRole("button", { name, exact: true }).click();
 
   const topic = (name) => `${CLUSTER}/topics/${name}`;
-  const createTopic = (name, more = {}) => api("POST", `${CLUSTER}/topics`, { topic_name: name, partitions_count: 1, replication_factor: 1, ...more });
+  const createTopic = (name, more = {}) =>
+    api("POST", `${CLUSTER}/topics`, { topic_name: name, partitions_count: 1, replication_factor: 1, ...more });
   const deleteTopic = (name) => api("DELETE", topic(name));
-  const topicState = (name) => read(`/ui/v1/topics/${name}`, ({ id, partitionsById }) => [id, Object.values(partitionsById).map(({ replicas, leader, startOffset }) => [replicas, leader, startOffset])]);
+  const topicState = (name) =>
+    read(`/ui/v1/topics/${name}`, ({ id, partitionsById }) => [
+      id,
+      Object.values(partitionsById).map(({ replicas, leader, startOffset }) => [replicas, leader, startOffset]),
+    ]);
   const produce = (name) => api("POST", `/topics/${name}/records`, "record");
-  const ofTopic = { create: createTopic, path: (name) => `/topics/${name}/partitions`, state: topicState, remove: deleteTopic };
+  const ofTopic = {
+    create: createTopic,
+    path: (name) => `/topics/${name}/partitions`,
+    state: topicState,
+    remove: deleteTopic,
+  };
   const asItIs = () => undefined;
   const queue = (name) => `/topics/${name}/queues/${name}`;
   const webhook = (name) => `/topics/${name}/webhooks/${name}`;
@@ -80,15 +104,24 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     path: (name) => `/queues?topic=${name}&group=${name}`,
   };
   const recreate = (name) => deleteTopic(name).then(() => createTopic(name));
-  const setting = (owner, name, value) => api("POST", `${owner}configs:alter`, { data: [value === null ? { name, operation: "DELETE" } : { name, value }] });
+  const setting = (owner, name, value) =>
+    api("POST", `${owner}configs:alter`, { data: [value === null ? { name, operation: "DELETE" } : { name, value }] });
   const edit = async (name, value) => {
     await press(`Change ${name}`);
     await dialog.getByLabel(/^Value/).fill(value);
   };
 
-  const commit = (group, offset) => api("POST", "/transactions", { records: [{ topic: "consumed", value: 1 }], offsets: { [group]: [{ topic: "consumed", partition: 0, offset }] } });
+  const commit = (group, offset) =>
+    api("POST", "/transactions", {
+      records: [{ topic: "consumed", value: 1 }],
+      offsets: { [group]: [{ topic: "consumed", partition: 0, offset }] },
+    });
   const ofGroup = {
-    offline: (name) => api("POST", "/transactions", { records: [{ topic: "consumed", value: 1 }], offsets: { [name]: [{ topic: name, partition: 1, offset: 0 }] } }),
+    offline: (name) =>
+      api("POST", "/transactions", {
+        records: [{ topic: "consumed", value: 1 }],
+        offsets: { [name]: [{ topic: name, partition: 1, offset: 0 }] },
+      }),
     create: (name) => commit(name, 0),
     path: (name) => `/groups/${name}`,
     state: (name) => read(`/ui/v1/groups/${name}`, ({ partitions }) => partitions.map(({ committed }) => committed)),
@@ -99,7 +132,9 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const producers = new Map();
   const transaction = (name) => read(`${CLUSTER}/transactions/${name}`, ({ state }) => state);
   const begin = async (name) => {
-    const kcat = spawn("kcat", ["-P", "-b", kafka, "-t", "consumed", "-X", `transactional.id=${name}`], { stdio: ["pipe", "ignore", "ignore"] });
+    const kcat = spawn("kcat", ["-P", "-b", kafka, "-t", "consumed", "-X", `transactional.id=${name}`], {
+      stdio: ["pipe", "ignore", "ignore"],
+    });
     producers.set(name, kcat);
     // kcat reads its input in blocks, and commits when the input ends.
     kcat.stdin.on("error", () => undefined).write(`record\n${"-".repeat(4096)}`);
@@ -124,28 +159,49 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const unusedProducers = ["7000001", "7000002", "7000003"];
   for (const id of unusedProducers) {
     await createTopic(id);
-    await api("POST", "/transactions", { records: [{ topic: id, value: 1 }], offsets: { [id]: [{ topic: id, partition: 0, offset: 0 }] } });
+    await api("POST", "/transactions", {
+      records: [{ topic: id, value: 1 }],
+      offsets: { [id]: [{ topic: id, partition: 0, offset: 0 }] },
+    });
     await hang(id, 0);
   }
 
   const schema = (...fields) => JSON.stringify({ type: "record", name: "R", fields });
   const register = (name, ...fields) => api("POST", `/subjects/${name}/versions`, { schema: schema(...fields) });
-  const ofSubject = { create: (name) => register(name), path: (name) => `/schemas/${name}`, state: (name) => read(`/subjects/${name}/versions`) };
+  const ofSubject = {
+    create: (name) => register(name),
+    path: (name) => `/schemas/${name}`,
+    state: (name) => read(`/subjects/${name}/versions`),
+  };
 
   const password = (name, text) => api("PUT", `${CLUSTER}/users/${name}`, { password: text });
   const ofUser = {
     create: (name) => password(name, "first-password"),
     path: (name) => `/security?user=${name}`,
     // A password cannot be read, but each change is an event.
-    state: (name) => read(`${CLUSTER}/users/${name}`).then(async (user) => [user, await read(`/ui/v1/events?q=${name}`, ({ items }) => items.length)]),
+    state: (name) =>
+      read(`${CLUSTER}/users/${name}`).then(async (user) => [
+        user,
+        await read(`/ui/v1/events?q=${name}`, ({ items }) => items.length),
+      ]),
     change: (name) => password(name, "second-password"),
     remove: (name) => api("DELETE", `${CLUSTER}/users/${name}`),
   };
-  const acl = (name) => ({ resource_type: "TOPIC", resource_name: name, pattern_type: "LITERAL", principal: `User:${name}`, host: "*", operation: "READ", permission: "ALLOW" });
+  const acl = (name) => ({
+    resource_type: "TOPIC",
+    resource_name: name,
+    pattern_type: "LITERAL",
+    principal: `User:${name}`,
+    host: "*",
+    operation: "READ",
+    permission: "ALLOW",
+  });
   const acls = (name) => read(`${CLUSTER}/acls?principal=User:${name}`, ({ data }) => data.length);
-  const keys = (name) => read(`${CLUSTER}/api-keys`, ({ data }) => data.filter((key) => key.user_name === name).map(({ id }) => id));
+  const keys = (name) =>
+    read(`${CLUSTER}/api-keys`, ({ data }) => data.filter((key) => key.user_name === name).map(({ id }) => id));
 
-  const quota = (name, value) => api("POST", `${CLUSTER}/quotas:alter`, { user: name, quotas: { producer_byte_rate: value } });
+  const quota = (name, value) =>
+    api("POST", `${CLUSTER}/quotas:alter`, { user: name, quotas: { producer_byte_rate: value } });
   const ofQuota = {
     create: (name) => quota(name, 1000),
     path: ofUser.path,
@@ -155,11 +211,24 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     remove: (name) => quota(name, null),
   };
   const member = (method, name) => api(method, `${CLUSTER}/user-groups/${name}/members/${name}`);
-  const ofUserGroup = { path: (name) => `/security?group=${name}`, isCached: true, state: (name) => read(`${CLUSTER}/user-groups`, ({ data }) => data.find((group) => group.group_name === name)?.members) };
+  const ofUserGroup = {
+    path: (name) => `/security?group=${name}`,
+    isCached: true,
+    state: (name) =>
+      read(`${CLUSTER}/user-groups`, ({ data }) => data.find((group) => group.group_name === name)?.members),
+  };
 
   const [one, other] = Object.keys((await api("GET", "/ui/v1/nodes")).brokers).map(Number);
-  const move = (name, replicas) => api("POST", `${CLUSTER}/topics/-/partitions/-/reassignment`, { data: [{ topic_name: name, partition_id: 0, replicas }] });
-  const createOn = (name, replicas, more = {}) => api("POST", `${CLUSTER}/topics`, { topic_name: name, replicas_assignments: [{ partition_id: 0, broker_ids: replicas }], ...more });
+  const move = (name, replicas) =>
+    api("POST", `${CLUSTER}/topics/-/partitions/-/reassignment`, {
+      data: [{ topic_name: name, partition_id: 0, replicas }],
+    });
+  const createOn = (name, replicas, more = {}) =>
+    api("POST", `${CLUSTER}/topics`, {
+      topic_name: name,
+      replicas_assignments: [{ partition_id: 0, broker_ids: replicas }],
+      ...more,
+    });
   const moved = async (name, replicas) => {
     await move(name, replicas);
     await until("the reassignment", async () => String((await topicState(name))[1][0][0]) === String(replicas));
@@ -169,7 +238,10 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const drain = (method) => api(method, `${CLUSTER}/brokers/${other}/drain`);
 
   const ofTableKey = {
-    create: (name) => createTopic(name, { configs: [{ name: "cleanup.policy", value: "compact" }] }).then(() => api("PUT", `/topics/${name}/table/k`, 1)),
+    create: (name) =>
+      createTopic(name, { configs: [{ name: "cleanup.policy", value: "compact" }] }).then(() =>
+        api("PUT", `/topics/${name}/table/k`, 1),
+      ),
     path: (name) => `/topics/${name}/table`,
     open: () => press("Change k").then(() => dialog.getByLabel(/^Value/).fill("2")),
     state: (name) => read(`/topics/${name}/table/k`, ({ value }) => value),
@@ -177,7 +249,10 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     remove: (name) => api("DELETE", `/topics/${name}/table/k`),
   };
   const rebalancing = () => read(`${CLUSTER}/rebalance`, (each) => each.is_in_progress);
-  const settle = () => drain("DELETE").then(() => request(url, "DELETE", `${CLUSTER}/rebalance`)).then(() => until("the end of all moves", async () => !(await rebalancing())));
+  const settle = () =>
+    drain("DELETE")
+      .then(() => request(url, "DELETE", `${CLUSTER}/rebalance`))
+      .then(() => until("the end of all moves", async () => !(await rebalancing())));
   /** A topic whose new replica the throttle keeps from catching up. */
   const large = async (name) => {
     await settle();
@@ -203,7 +278,11 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       open: (name) => press("Delete topic").then(() => dialog.getByLabel(/^Type the topic name/).fill(name)),
       change: recreate,
       offline: asItIs,
-      announces: { healthy: /1 partition with 0 records/, offline: /2 partitions with up to 1 record, and an unknown number/, restricted: /Readers that you may not describe/ },
+      announces: {
+        healthy: /1 partition with 0 records/,
+        offline: /2 partitions with up to 1 record, and an unknown number/,
+        restricted: /Readers that you may not describe/,
+      },
     },
     "Add partitions": {
       ...ofTopic,
@@ -245,12 +324,21 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       path: () => "/topics",
       open: async (name) => {
         await press("Import");
-        await dialog.getByLabel(/^File/).setInputFiles({ name: "topics.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify({ topics: [{ name, partitions: 3, replicas: 1 }] })) });
+        await dialog.getByLabel(/^File/).setInputFiles({
+          name: "topics.json",
+          mimeType: "application/json",
+          buffer: Buffer.from(JSON.stringify({ topics: [{ name, partitions: 3, replicas: 1 }] })),
+        });
       },
       change: (name) => api("PATCH", topic(name), { partitions_count: 2 }),
     },
     "Table key": ofTableKey,
-    "Delete table key": { ...ofTableKey, open: () => press("Change k").then(() => dialog.getByRole("checkbox").check()), change: undefined, remove: undefined },
+    "Delete table key": {
+      ...ofTableKey,
+      open: () => press("Change k").then(() => dialog.getByRole("checkbox").check()),
+      change: undefined,
+      remove: undefined,
+    },
     "Create queue": {
       create: createTopic,
       path: () => "/queues",
@@ -265,19 +353,52 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       state: (name) => read(webhook(name), (each) => each.url),
       change: (name) => api("PUT", webhook(name), { url: endpoint("other") }),
     },
-    "Pause queue": { ...ofQueue, open: () => press("Pause"), state: (name) => read(queue(name), ({ paused }) => paused), change: (name) => api("PUT", queue(name), { configs: { "share.paused": true } }) },
-    "Redrive queue": { ...ofQueue, open: () => press("Redrive"), state: (name) => read(queue(name), ({ ready }) => ready) },
+    "Pause queue": {
+      ...ofQueue,
+      open: () => press("Pause"),
+      state: (name) => read(queue(name), ({ paused }) => paused),
+      change: (name) => api("PUT", queue(name), { configs: { "share.paused": true } }),
+    },
+    "Redrive queue": {
+      ...ofQueue,
+      open: () => press("Redrive"),
+      state: (name) => read(queue(name), ({ ready }) => ready),
+    },
     "Delete group": {
       ...ofGroup,
       open: () => press("Delete"),
-      announces: { healthy: /in 1 partition of consumed/, offline: /in 1 partition of t/, restricted: /topics that you may not describe/ },
+      announces: {
+        healthy: /in 1 partition of consumed/,
+        offline: /in 1 partition of t/,
+        restricted: /topics that you may not describe/,
+      },
       result: async (name) => (await ofGroup.state(name)) === 404,
     },
     "Reset offsets": { ...ofGroup, open: () => press("Reset offsets") },
-    "Reset partition": { ...ofGroup, open: () => press("Reset consumed-0").then(() => dialog.getByRole("combobox").selectOption("latest")) },
-    "Skip record": { ...ofGroup, open: () => press("Skip a record of consumed-0"), offline: undefined, result: async (name) => String(await ofGroup.state(name)) === "2" },
-    "Abort transaction": { create: begin, path: () => "/transactions", open: (name) => press(`Abort ${name}`), state: (name) => read(`${CLUSTER}/transactions/${name}`, (each) => [each.state, each.producer_epoch]), change: (name) => end(name).then(() => begin(name)), remove: end },
-    "Delete schemas": { ...ofSubject, open: () => press("Delete"), change: (name) => register(name, { name: "a", type: "int", default: 0 }), remove: (name) => api("DELETE", `/subjects/${name}`) },
+    "Reset partition": {
+      ...ofGroup,
+      open: () => press("Reset consumed-0").then(() => dialog.getByRole("combobox").selectOption("latest")),
+    },
+    "Skip record": {
+      ...ofGroup,
+      open: () => press("Skip a record of consumed-0"),
+      offline: undefined,
+      result: async (name) => String(await ofGroup.state(name)) === "2",
+    },
+    "Abort transaction": {
+      create: begin,
+      path: () => "/transactions",
+      open: (name) => press(`Abort ${name}`),
+      state: (name) => read(`${CLUSTER}/transactions/${name}`, (each) => [each.state, each.producer_epoch]),
+      change: (name) => end(name).then(() => begin(name)),
+      remove: end,
+    },
+    "Delete schemas": {
+      ...ofSubject,
+      open: () => press("Delete"),
+      change: (name) => register(name, { name: "a", type: "int", default: 0 }),
+      remove: (name) => api("DELETE", `/subjects/${name}`),
+    },
     "Change compatibility": {
       ...ofSubject,
       create: (name) => register(name).then(() => api("PUT", `/config/${name}`, { compatibility: "FORWARD" })),
@@ -289,7 +410,11 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     "Register schema": {
       ...ofSubject,
       path: (name) => `/schemas/${name}?edit=true`,
-      open: () => page.getByLabel("Schema", { exact: true }).fill(schema({ name: "a", type: "int", default: 0 })).then(() => press("Register")),
+      open: () =>
+        page
+          .getByLabel("Schema", { exact: true })
+          .fill(schema({ name: "a", type: "int", default: 0 }))
+          .then(() => press("Register")),
       change: (name) => register(name, { name: "a", type: "string", default: "" }),
     },
     "Add user": {
@@ -302,9 +427,17 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
         await dialog.getByLabel(/^Password/).fill("typed-password");
       },
     },
-    "New password": { ...ofUser, open: () => press("New password").then(() => dialog.getByLabel(/^Password/).fill("typed-password")) },
+    "New password": {
+      ...ofUser,
+      open: () => press("New password").then(() => dialog.getByLabel(/^Password/).fill("typed-password")),
+    },
     "Delete user": { ...ofUser, open: () => press("Delete user") },
-    "Add ACL": { create: ofUser.create, path: ofUser.path, open: (name) => press("Add ACL").then(() => dialog.getByLabel("Name", { exact: true }).fill(name)), state: acls },
+    "Add ACL": {
+      create: ofUser.create,
+      path: ofUser.path,
+      open: (name) => press("Add ACL").then(() => dialog.getByLabel("Name", { exact: true }).fill(name)),
+      state: acls,
+    },
     "Remove ACL": {
       create: (name) => api("POST", `${CLUSTER}/acls`, acl(name)),
       path: ofUser.path,
@@ -320,12 +453,31 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       state: keys,
       remove: async (name) => api("DELETE", `${CLUSTER}/api-keys/${(await keys(name))[0]}`),
     },
-    "Add group member": { ...ofUserGroup, create: () => undefined, open: (name) => press("Add member").then(() => dialog.getByLabel(/^User/).fill(name)) },
-    "Remove group member": { ...ofUserGroup, create: (name) => member("PUT", name), open: (name) => press(`Remove member ${name}`), remove: (name) => member("DELETE", name) },
-    "Set quota": { ...ofQuota, open: (name) => press("Set quota").then(() => dialog.getByLabel(/^User/).fill(name)).then(() => dialog.getByLabel(/^Limit/).fill("3000")) },
+    "Add group member": {
+      ...ofUserGroup,
+      create: () => undefined,
+      open: (name) => press("Add member").then(() => dialog.getByLabel(/^User/).fill(name)),
+    },
+    "Remove group member": {
+      ...ofUserGroup,
+      create: (name) => member("PUT", name),
+      open: (name) => press(`Remove member ${name}`),
+      remove: (name) => member("DELETE", name),
+    },
+    "Set quota": {
+      ...ofQuota,
+      open: (name) =>
+        press("Set quota")
+          .then(() => dialog.getByLabel(/^User/).fill(name))
+          .then(() => dialog.getByLabel(/^Limit/).fill("3000")),
+    },
     "Remove quota": { ...ofQuota, open: (name) => press(`Remove producer_byte_rate of user ${name}`) },
     "Abort hanging transaction": {
-      create: (name) => hangingProducers.set(name, unusedProducers.pop()) && until("the listing", async () => JSON.stringify(await read("/ui/v1/transactions")).includes(`"${hangingProducers.get(name)}"`)),
+      create: (name) =>
+        hangingProducers.set(name, unusedProducers.pop()) &&
+        until("the listing", async () =>
+          JSON.stringify(await read("/ui/v1/transactions")).includes(`"${hangingProducers.get(name)}"`),
+        ),
       path: () => "/transactions",
       open: (name) => press(`Abort of producer ${hangingProducers.get(name)}`),
       state: (name) => hangingAt(hangingProducers.get(name)),
@@ -333,7 +485,9 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       remove: (name) => abortHanging(hangingProducers.get(name)),
     },
     "Pause connector": {
-      create: (name) => connectors.set(name, "RUNNING") && until("the connector", async () => JSON.stringify(await read("/ui/v1/connectors")).includes(name)),
+      create: (name) =>
+        connectors.set(name, "RUNNING") &&
+        until("the connector", async () => JSON.stringify(await read("/ui/v1/connectors")).includes(name)),
       path: (name) => `/connectors?cluster=0&connector=${name}`,
       open: () => press("Pause"),
       state: (name) => connectors.get(name),
@@ -352,10 +506,21 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       ...ofTopic,
       create: (name) => createOn(name, [one]),
       path: (name) => `/reassign?topic=${name}`,
-      open: () => page.getByLabel("Replication factor").fill("2").then(() => press("Apply plan")),
+      open: () =>
+        page
+          .getByLabel("Replication factor")
+          .fill("2")
+          .then(() => press("Apply plan")),
       change: (name) => moved(name, [other]),
     },
-    "Rebalance leaders": { ...ofTopic, create: unbalanced, path: () => "/brokers", open: () => press("Rebalance leaders"), change: (name) => unbalanced(`${name}-more`), isChangeElsewhere: true },
+    "Rebalance leaders": {
+      ...ofTopic,
+      create: unbalanced,
+      path: () => "/brokers",
+      open: () => press("Rebalance leaders"),
+      change: (name) => unbalanced(`${name}-more`),
+      isChangeElsewhere: true,
+    },
     "Cancel reassignment": {
       ...ofTopic,
       // The throttle keeps the new replica from catching up.
@@ -367,7 +532,10 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       },
       path: () => "/reassign",
       open: (name) => press(`Cancel ${name}-0`),
-      state: (name) => read(`${CLUSTER}/topics/-/partitions/-/reassignment`, ({ data }) => data.filter((each) => each.topic_name === name).map((each) => each.removing_replicas)),
+      state: (name) =>
+        read(`${CLUSTER}/topics/-/partitions/-/reassignment`, ({ data }) =>
+          data.filter((each) => each.topic_name === name).map((each) => each.removing_replicas),
+        ),
       change: (name) => move(name, [one, other]),
     },
     "Drain broker": {
@@ -390,11 +558,21 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       state: rebalancing,
     },
     "Cancel rebalance": {
-      create: (name) => large(name).then(() => api("POST", `${CLUSTER}/rebalance`, { replication_factor: 2, throttle_bytes_per_second: 1000 })),
+      create: (name) =>
+        large(name).then(() =>
+          api("POST", `${CLUSTER}/rebalance`, { replication_factor: 2, throttle_bytes_per_second: 1000 }),
+        ),
       path: () => "/reassign",
       isCached: true,
       // A rebalance cannot start while a broker is down.
-      offline: (name) => large(`${name}l`).then(() => api("POST", `${CLUSTER}/rebalance`, { topics: [`${name}l`], replication_factor: 2, throttle_bytes_per_second: 1000 })),
+      offline: (name) =>
+        large(`${name}l`).then(() =>
+          api("POST", `${CLUSTER}/rebalance`, {
+            topics: [`${name}l`],
+            replication_factor: 2,
+            throttle_bytes_per_second: 1000,
+          }),
+        ),
       open: () => press("Cancel all moves"),
       state: rebalancing,
     },

@@ -10,7 +10,10 @@ await page.goto(`${url}/v3/clusters`);
 await page.evaluate((stream) => {
   const source = new EventSource(stream);
   source.addEventListener("record", ({ data }) => globalThis.report(JSON.parse(data).value));
-  source.addEventListener("error", () => source.readyState === EventSource.CLOSED && globalThis.report("closed permanently"));
+  source.addEventListener(
+    "error",
+    () => source.readyState === EventSource.CLOSED && globalThis.report("closed permanently"),
+  );
 }, `${url}/topics/${topic}/sse?from=earliest`);
 await text(process.stdin);
 await browser.close();

@@ -18,8 +18,17 @@ const at = process.argv.indexOf("--url");
 const url = at < 0 ? "http://localhost:8080" : process.argv[at + 1];
 const file = join(tmpdir(), `topics-${process.pid}.json`);
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core"), "utf8");
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
-const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, bypassCSP: true, reducedMotion: "reduce", acceptDownloads: true, permissions: ["clipboard-read", "clipboard-write"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox"],
+});
+const context = await browser.newContext({
+  viewport: { width: 1440, height: 900 },
+  bypassCSP: true,
+  reducedMotion: "reduce",
+  acceptDownloads: true,
+  permissions: ["clipboard-read", "clipboard-write"],
+});
 context.setDefaultTimeout(WAIT_MS);
 const page = await context.newPage();
 const errors = [];
@@ -30,7 +39,10 @@ const button = (name) => page.getByRole("button", { name, exact: true });
 async function isAccessible(what) {
   await page.evaluate(axeSource);
   const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
-  if (violations.length > 0) throw new Error(`${what}: ${violations.map(({ id, nodes }) => `${id} at ${nodes[0].target.join(" ")}`).join("; ")}`);
+  if (violations.length > 0)
+    throw new Error(
+      `${what}: ${violations.map(({ id, nodes }) => `${id} at ${nodes[0].target.join(" ")}`).join("; ")}`,
+    );
 }
 
 /** Selects a file on the open page, and waits for the server's validation result. */
@@ -45,8 +57,12 @@ const STEPS = {
     await page.goto(`${url}/ui/topics`);
     await button("Create topic").click();
     await dialog().getByLabel(/^Name/).fill("orders");
-    await dialog().getByLabel(/^Partitions/).fill("2");
-    await dialog().getByLabel(/^Settings/).fill("retention.ms=86400000");
+    await dialog()
+      .getByLabel(/^Partitions/)
+      .fill("2");
+    await dialog()
+      .getByLabel(/^Settings/)
+      .fill("retention.ms=86400000");
     await isAccessible("the dialog that creates a topic");
     await dialog().getByRole("button", { name: "Create topic" }).click();
     await page.waitForURL("**/topics/orders/records");
@@ -54,7 +70,9 @@ const STEPS = {
   "another one gets its partitions and settings": async () => {
     await button("Create similar").click();
     await dialog().getByLabel(/^Name/).fill("orders-copy");
-    await page.waitForFunction(() => document.querySelector("[role=dialog] textarea")?.value === "retention.ms=86400000");
+    await page.waitForFunction(
+      () => document.querySelector("[role=dialog] textarea")?.value === "retention.ms=86400000",
+    );
     await dialog().getByRole("button", { name: "Create topic" }).click();
     await page.waitForURL("**/topics/orders-copy/records");
     await page.getByText("2 partitions, 1 replica each").waitFor();
@@ -62,8 +80,12 @@ const STEPS = {
   "the create dialog copies one by its name too": async () => {
     await page.goto(`${url}/ui/topics`);
     await button("Create topic").click();
-    await dialog().getByLabel(/^Like topic/).fill("orders");
-    await page.waitForFunction(() => document.querySelector("[role=dialog] textarea")?.value === "retention.ms=86400000");
+    await dialog()
+      .getByLabel(/^Like topic/)
+      .fill("orders");
+    await page.waitForFunction(
+      () => document.querySelector("[role=dialog] textarea")?.value === "retention.ms=86400000",
+    );
     await dialog().getByRole("button", { name: "Cancel" }).click();
   },
   "Enter in the palette opens the only result": async () => {
@@ -77,7 +99,10 @@ const STEPS = {
     await button("Produce").click();
     await dialog().getByRole("textbox", { name: "Value" }).fill("one");
     await dialog().getByRole("button", { name: "Send" }).click();
-    await dialog().getByText(/committed after/).first().waitFor();
+    await dialog()
+      .getByText(/committed after/)
+      .first()
+      .waitFor();
     await page.keyboard.press("Escape");
     await button("Delete records").click();
     await dialog().getByText("This deletes 1 record").waitFor();
@@ -90,7 +115,10 @@ const STEPS = {
   },
   "all topics are exported": async () => {
     await page.goto(`${url}/ui/topics`);
-    const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Export" }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("link", { name: "Export" }).click(),
+    ]);
     await download.saveAs(file);
     const names = JSON.parse(readFileSync(file, "utf8")).topics.map((topic) => topic.name);
     if (names.join() !== "orders,orders-copy") throw new Error(`the file has ${names}`);
@@ -99,8 +127,12 @@ const STEPS = {
     const exported = readFileSync(file, "utf8");
     await button("Import").click();
     await choose(exported.replace('"partitions": 2', '"partitions": 1').replaceAll("\n", "\r\n"));
-    await dialog().getByText(/^line 5: Topic orders has 2 partitions and cannot be reduced to 1/).waitFor();
-    await choose(`\ufeff${exported.replace('"partitions": 2', '"partitions": 5').replace('"orders-copy"', '"orders-new"')}`);
+    await dialog()
+      .getByText(/^line 5: Topic orders has 2 partitions and cannot be reduced to 1/)
+      .waitFor();
+    await choose(
+      `\ufeff${exported.replace('"partitions": 2', '"partitions": 5').replace('"orders-copy"', '"orders-new"')}`,
+    );
     await dialog().getByRole("list", { name: "Changes" }).getByText("orders-new").waitFor();
   },
   "what an import changes is shown first, and then done": async () => {
@@ -118,12 +150,19 @@ const STEPS = {
     await button("Import CSV").click();
     await dialog().getByText("Retention deletes these records 1 d after the import").waitFor();
     await choose("city;amount\nOslo\n");
-    await dialog().getByRole("alert").getByText(/line 2/i).waitFor();
+    await dialog()
+      .getByRole("alert")
+      .getByText(/line 2/i)
+      .waitFor();
     await choose(Buffer.from("city;amount;day\r\nZürich;1.250,50;25.12.2026\r\nOslo;9,99;\r\n", "latin1"));
     await dialog().getByLabel("Key column").fill("city");
     await dialog().getByRole("row", { name: "day date or null" }).waitFor();
-    await dialog().getByRole("row", { name: '2 Zürich {"city":"Zürich","amount":1250.50,"day":"2026-12-25"}' }).waitFor();
-    await dialog().getByText(/^Suggested schema/).click();
+    await dialog()
+      .getByRole("row", { name: '2 Zürich {"city":"Zürich","amount":1250.50,"day":"2026-12-25"}' })
+      .waitFor();
+    await dialog()
+      .getByText(/^Suggested schema/)
+      .click();
     await isAccessible("the dialog that imports CSV");
     await button("Register schema").click();
     await button("Register").click();
@@ -139,7 +178,11 @@ const STEPS = {
     await value.getByRole("button", { name: "Copy" }).click();
     await value.getByText("Copied").waitFor();
     const [download] = await Promise.all([page.waitForEvent("download"), button("Save CSV").click()]);
-    for (const kept of [await page.evaluate(() => navigator.clipboard.readText()), readFileSync(await download.path(), "utf8")]) check(/day"+:20812/.test(kept), `the stored date is not in ${kept}`);
+    for (const kept of [
+      await page.evaluate(() => navigator.clipboard.readText()),
+      readFileSync(await download.path(), "utf8"),
+    ])
+      check(/day"+:20812/.test(kept), `the stored date is not in ${kept}`);
     await button("Produce again").click();
     check(/"day": ?20812/.test(await dialog().locator("textarea").inputValue()), "the stored date is not in the form");
     await page.goto(`${url}/ui/topics/orders/records?filter=2026-12-25`);
@@ -149,14 +192,22 @@ const STEPS = {
     await page.goto(`${url}/ui/queues`);
     const fill = async () => {
       await button("Create queue").click();
-      await dialog().getByLabel(/^Topic/).fill("orders");
-      await dialog().getByLabel(/^Group/).fill("packers");
+      await dialog()
+        .getByLabel(/^Topic/)
+        .fill("orders");
+      await dialog()
+        .getByLabel(/^Group/)
+        .fill("packers");
     };
     await fill();
-    await dialog().getByLabel(/^Settings/).fill("share.ordering=sideways");
+    await dialog()
+      .getByLabel(/^Settings/)
+      .fill("share.ordering=sideways");
     await dialog().getByRole("alert").getByText("sideways").waitFor();
     await isAccessible("the dialog that creates a queue");
-    await dialog().getByLabel(/^Settings/).fill("share.ordering=key");
+    await dialog()
+      .getByLabel(/^Settings/)
+      .fill("share.ordering=key");
     await dialog().getByRole("combobox", { name: "Start at" }).selectOption("latest");
     await dialog().getByRole("button", { name: "Create queue" }).click();
     await page.getByRole("row", { name: /^packers orders \D+ 0 0 / }).waitFor();
@@ -173,7 +224,9 @@ const STEPS = {
     await once(endpoint.listen(0, "127.0.0.1").unref(), "listening");
     await page.goto(`${url}/ui/webhooks`);
     await button("Create webhook").click();
-    await dialog().getByLabel(/^Topic/).fill("orders");
+    await dialog()
+      .getByLabel(/^Topic/)
+      .fill("orders");
     await dialog().getByLabel(/^Name/).fill("billing");
     await dialog().getByLabel(/^URL/).fill("https://127.0.0.1/orders");
     await dialog().getByRole("alert").getByText("webhook-targets").waitFor();
@@ -185,7 +238,9 @@ const STEPS = {
     const secret = await page.evaluate(() => navigator.clipboard.readText());
     if (requests.length === 0) await once(endpoint, "delivered", { signal: AbortSignal.timeout(WAIT_MS) });
     const [{ headers, body }] = requests;
-    const signature = createHmac("sha256", Buffer.from(secret.replace("whsec_", ""), "base64")).update(`${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`).digest("base64");
+    const signature = createHmac("sha256", Buffer.from(secret.replace("whsec_", ""), "base64"))
+      .update(`${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`)
+      .digest("base64");
     check(headers["webhook-signature"] === `v1,${signature}`, "the copied secret does not verify the request");
     await button("Close").click();
     await page.getByRole("row", { name: /^billing orders/ }).waitFor();
@@ -196,20 +251,26 @@ const STEPS = {
     await page.getByRole("navigation", { name: "Pages" }).getByRole("link", { name: "Settings" }).click();
     await page.getByRole("searchbox", { name: "Search settings" }).fill("num.partitions");
     await button("Change num.partitions").click();
-    await dialog().getByLabel(/^Value/).fill("4");
+    await dialog()
+      .getByLabel(/^Value/)
+      .fill("4");
     await isAccessible("the dialog that changes a setting");
     await dialog().getByRole("button", { name: "Set", exact: true }).click();
     await page.getByRole("row", { name: /num\.partitions 4 .*all brokers/ }).waitFor();
     await isAccessible("the settings of brokers");
     await button("Change num.partitions").click();
-    await dialog().getByLabel(/Reset to default/).check();
+    await dialog()
+      .getByLabel(/Reset to default/)
+      .check();
     await dialog().getByRole("button", { name: "Reset", exact: true }).click();
     await page.getByRole("row", { name: /num\.partitions 1 .*default/ }).waitFor();
   },
   "one broker gets a value of its own": async () => {
     await page.getByLabel("Broker", { exact: true }).selectOption({ index: 1 });
     await button("Change num.partitions").click();
-    await dialog().getByLabel(/^Value/).fill("3");
+    await dialog()
+      .getByLabel(/^Value/)
+      .fill("3");
     await dialog().getByRole("button", { name: "Set", exact: true }).click();
     await page.getByRole("row", { name: /num\.partitions 3 .*broker \(dynamic\)/ }).waitFor();
   },

@@ -32,7 +32,8 @@ const url = `http://127.0.0.1:${port}`;
 const api = apiOf(url);
 
 async function createResources() {
-  for (const [name, partitions] of Object.entries({ orders: 6, payments: 3, emails: 3, takings: 1 })) await api("POST", "/v3/clusters/local/topics", { topic_name: name, partitions_count: partitions });
+  for (const [name, partitions] of Object.entries({ orders: 6, payments: 3, emails: 3, takings: 1 }))
+    await api("POST", "/v3/clusters/local/topics", { topic_name: name, partitions_count: partitions });
   await api("POST", "/subjects/orders-value/versions", { schema: JSON.stringify(ORDER) });
   for (const queue of ["emails/queues/mailers", "orders/queues/packers"]) await api("PUT", `/topics/${queue}`, {});
 }
@@ -40,9 +41,20 @@ async function createResources() {
 /** One second of producers, a consumer group that falls behind, and two queue workers. */
 async function work(second) {
   const ids = Array.from({ length: Math.round(40 + 15 * Math.sin(second / 5)) }, (_, index) => second * 100 + index);
-  const order = (id) => ({ id, city: CITIES[id % CITIES.length], total: `${5 + ((id * 37) % 240)}.${10 + (id % 90)}`, due: `2026-02-${10 + (id % 18)}` });
-  const records = ids.flatMap((id) => [{ topic: "orders", key: `customer-${id % 23}`, value: order(id) }, { topic: "payments", partition: id % 3, value: { order: id } }]);
-  await api("POST", "/transactions", { records, offsets: { billing: [0, 1, 2].map((partition) => ({ topic: "payments", partition, offset: second * 8 })) } });
+  const order = (id) => ({
+    id,
+    city: CITIES[id % CITIES.length],
+    total: `${5 + ((id * 37) % 240)}.${10 + (id % 90)}`,
+    due: `2026-02-${10 + (id % 18)}`,
+  });
+  const records = ids.flatMap((id) => [
+    { topic: "orders", key: `customer-${id % 23}`, value: order(id) },
+    { topic: "payments", partition: id % 3, value: { order: id } },
+  ]);
+  await api("POST", "/transactions", {
+    records,
+    offsets: { billing: [0, 1, 2].map((partition) => ({ topic: "payments", partition, offset: second * 8 })) },
+  });
   await api("POST", "/topics/emails/records", { template: "receipt", order: ids[0] });
   for (const queue of ["/topics/emails/queues/mailers", "/topics/orders/queues/packers"]) {
     const receipts = (await api("POST", `${queue}/receive?limit=35`)).records.map(({ receipt }) => receipt);
@@ -58,7 +70,8 @@ async function capture(page) {
   };
   let isSaved = false;
   // The traffic continues during the screenshot, so that it shows rates.
-  const traffic = async (second) => isSaved || Promise.all([work(second), pause(1_000)]).then(() => traffic(second + 1));
+  const traffic = async (second) =>
+    isSaved || Promise.all([work(second), pause(1_000)]).then(() => traffic(second + 1));
   const overview = async () => {
     await pause(TRAFFIC_S * 1_000);
     await page.goto(`${url}/ui/`);
@@ -68,21 +81,37 @@ async function capture(page) {
   await Promise.all([traffic(0), overview().finally(() => (isSaved = true))]);
 
   await page.goto(`${url}/ui/topics/orders`);
-  await page.getByRole("table", { name: "Records" }).getByText(/"due":"2026/).nth(1).click();
-  await page.locator("main b").getByText(/^\d.* records$/).waitFor();
+  await page
+    .getByRole("table", { name: "Records" })
+    .getByText(/"due":"2026/)
+    .nth(1)
+    .click();
+  await page
+    .locator("main b")
+    .getByText(/^\d.* records$/)
+    .waitFor();
   await save("records");
 
   await page.goto(`${url}/ui/topics/takings`);
   await page.getByRole("button", { name: "Import CSV" }).click();
-  await page.getByLabel(/^File/).setInputFiles({ name: "takings.csv", mimeType: "text/csv", buffer: Buffer.from(TAKINGS) });
+  await page
+    .getByLabel(/^File/)
+    .setInputFiles({ name: "takings.csv", mimeType: "text/csv", buffer: Buffer.from(TAKINGS) });
   await page.getByRole("button", { name: "Import 3 records" }).waitFor();
   await save("csv-import", page.getByRole("dialog"));
 }
 
 const data = mkdtempSync(join(tmpdir(), "taffrail-images-"));
-const node = spawn(join(tree, "taffrail"), ["up", "--data", data, "--http-port", String(port), "--kafka-port", String(port + 1)], { stdio: ["ignore", "pipe", "inherit"] });
+const node = spawn(
+  join(tree, "taffrail"),
+  ["up", "--data", data, "--http-port", String(port), "--kafka-port", String(port + 1)],
+  { stdio: ["ignore", "pipe", "inherit"] },
+);
 const exited = once(node, "exit");
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--force-color-profile=srgb", "--disable-lcd-text"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--force-color-profile=srgb", "--disable-lcd-text"],
+});
 try {
   // The node prints its address when it is ready. Another node on that port must not get the sample data.
   await new Promise((resolve, reject) => {
@@ -90,7 +119,14 @@ try {
     void exited.then(() => reject(new Error("The node did not start. If its port is in use, set --port.")));
   });
   await createResources();
-  await capture(await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: "light", timezoneId: "UTC", reducedMotion: "reduce" }));
+  await capture(
+    await browser.newPage({
+      viewport: { width: 1440, height: 900 },
+      colorScheme: "light",
+      timezoneId: "UTC",
+      reducedMotion: "reduce",
+    }),
+  );
 } finally {
   await browser.close();
   node.kill();

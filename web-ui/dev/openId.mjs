@@ -12,18 +12,24 @@ import { check, DESKTOP, option } from "./scenarios.mjs";
 
 const WAIT_MS = 30_000;
 const [url, issuer] = [option("url"), option("issuer")];
-const FORM = '<!doctype html><form method="post"><input name="account" aria-label="Account"><button>Continue</button></form>';
+const FORM =
+  '<!doctype html><form method="post"><input name="account" aria-label="Account"><button>Continue</button></form>';
 const NAMES = { "id-1": "carol" };
 
 const provider = new Provider(issuer, {
-  clients: [{ client_id: "taffrail", client_secret: option("secret"), redirect_uris: [`${url}/ui/v1/session/code/provider`] }],
+  clients: [
+    { client_id: "taffrail", client_secret: option("secret"), redirect_uris: [`${url}/ui/v1/session/code/provider`] },
+  ],
   jwks: { keys: [generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ format: "jwk" })] },
   cookies: { keys: [randomUUID()] },
   pkce: { required: () => true },
   claims: { openid: ["sub"], profile: ["preferred_username"], email: ["email"] },
   // The user name is in the ID token, and not in the UserInfo response.
   conformIdTokenClaims: false,
-  findAccount: (_, sub) => ({ accountId: sub, claims: (use) => (use === "id_token" ? { sub, preferred_username: NAMES[sub] } : { sub }) }),
+  findAccount: (_, sub) => ({
+    accountId: sub,
+    claims: (use) => (use === "id_token" ? { sub, preferred_username: NAMES[sub] } : { sub }),
+  }),
   // The built-in pages load a font from the internet.
   features: { devInteractions: { enabled: false } },
   renderError: (context, error) => void (context.body = error),
@@ -36,13 +42,21 @@ async function interact(request, response) {
   const { params } = await provider.interactionDetails(request, response);
   const grant = new provider.Grant({ accountId, clientId: params.client_id });
   grant.addOIDCScope(params.scope);
-  return provider.interactionFinished(request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
+  return provider.interactionFinished(request, response, {
+    login: { accountId },
+    consent: { grantId: await grant.save() },
+  });
 }
 
 const callback = provider.callback();
-const server = createServer((request, response) => (request.url.startsWith("/interaction/") ? interact : callback)(request, response));
+const server = createServer((request, response) =>
+  (request.url.startsWith("/interaction/") ? interact : callback)(request, response),
+);
 await once(server.listen(Number(new URL(issuer).port), "127.0.0.1"), "listening");
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox"],
+});
 
 async function signIn(account) {
   const page = await browser.newPage({ viewport: DESKTOP });

@@ -27,27 +27,85 @@ const row = (name, words) => text(`main [role=row]:has(:text-is("${name}"))`, wo
 
 /** What each page must show while the broker is down and after it returns. Each page's header also shows it. */
 const PAGES = {
-  overview: { path: "/", gone: [text("h1", /^(Needs attention|Critical)/), text("main li p", new RegExp(`broker ${broker} is down`, "i"))], back: [text("h1", /Cluster is healthy/)] },
-  topology: { path: "/topology", gone: [text(`main svg g:has(> text:text-is("Broker ${broker}"))`, /fenced/)], back: [text(`main svg g:has(> text:text-is("Broker ${broker}"))`, /^(?!.*fenced)/s)] },
-  timeline: { path: "/events", gone: [text("main", new RegExp(`Broker ${broker} went down`))], back: [text("main", new RegExp(`Broker ${broker} is up`))] },
-  topics: { path: "/topics", gone: [{ selector: `[aria-label*="under-replicated"]` }], back: [{ selector: `[aria-label="all replicas in sync"]` }] },
-  partitions: { path: `/topics/${topic}/partitions`, gone: [{ selector: `[aria-label^="broker ${broker} out of sync"], [aria-label^="broker ${broker} eligible"]` }], back: [{ selector: `main:not(:has([aria-label^="broker ${broker} out"], [aria-label^="broker ${broker} eligible"]))` }] },
-  records: { path: `/topics/${topic}/records?from=-20`, gone: [{ selector: "main [role=row]" }], back: [{ selector: "main [role=row]" }] },
-  tail: { path: `/topics/${topic}/records?live=true`, gone: [text("main", /sent during the outage/)], back: [text("main", /sent after the outage/)] },
-  readers: { path: `/topics/${topic}/groups`, gone: [text("main", new RegExp(group))], back: [text("main", new RegExp(group))] },
-  config: { path: `/topics/${topic}/config`, gone: [text("main", /retention\.ms/)], back: [text("main", /retention\.ms/)] },
+  overview: {
+    path: "/",
+    gone: [text("h1", /^(Needs attention|Critical)/), text("main li p", new RegExp(`broker ${broker} is down`, "i"))],
+    back: [text("h1", /Cluster is healthy/)],
+  },
+  topology: {
+    path: "/topology",
+    gone: [text(`main svg g:has(> text:text-is("Broker ${broker}"))`, /fenced/)],
+    back: [text(`main svg g:has(> text:text-is("Broker ${broker}"))`, /^(?!.*fenced)/s)],
+  },
+  timeline: {
+    path: "/events",
+    gone: [text("main", new RegExp(`Broker ${broker} went down`))],
+    back: [text("main", new RegExp(`Broker ${broker} is up`))],
+  },
+  topics: {
+    path: "/topics",
+    gone: [{ selector: `[aria-label*="under-replicated"]` }],
+    back: [{ selector: `[aria-label="all replicas in sync"]` }],
+  },
+  partitions: {
+    path: `/topics/${topic}/partitions`,
+    gone: [{ selector: `[aria-label^="broker ${broker} out of sync"], [aria-label^="broker ${broker} eligible"]` }],
+    back: [
+      { selector: `main:not(:has([aria-label^="broker ${broker} out"], [aria-label^="broker ${broker} eligible"]))` },
+    ],
+  },
+  records: {
+    path: `/topics/${topic}/records?from=-20`,
+    gone: [{ selector: "main [role=row]" }],
+    back: [{ selector: "main [role=row]" }],
+  },
+  tail: {
+    path: `/topics/${topic}/records?live=true`,
+    gone: [text("main", /sent during the outage/)],
+    back: [text("main", /sent after the outage/)],
+  },
+  readers: {
+    path: `/topics/${topic}/groups`,
+    gone: [text("main", new RegExp(group))],
+    back: [text("main", new RegExp(group))],
+  },
+  config: {
+    path: `/topics/${topic}/config`,
+    gone: [text("main", /retention\.ms/)],
+    back: [text("main", /retention\.ms/)],
+  },
   groups: { path: "/groups", gone: [row(group, new RegExp(topic))], back: [row(group, new RegExp(topic))] },
   group: { path: `/groups/${group}`, gone: [text("main", new RegExp(topic))], back: [text("main", new RegExp(topic))] },
-  playground: { path: `/playground?topic=${topic}`, gone: [text("main", /sent during the outage/)], back: [text("main", /sent after the outage/)] },
-  follow: { path: `/follow?topic=${topic}`, gone: [text("main form", new RegExp(`broker ${broker} out of sync`))], back: [text("main form", /all \d replicas in sync/)] },
+  playground: {
+    path: `/playground?topic=${topic}`,
+    gone: [text("main", /sent during the outage/)],
+    back: [text("main", /sent after the outage/)],
+  },
+  follow: {
+    path: `/follow?topic=${topic}`,
+    gone: [text("main form", new RegExp(`broker ${broker} out of sync`))],
+    back: [text("main form", /all \d replicas in sync/)],
+  },
   brokers: { path: "/brokers", gone: [row(`Broker ${broker}`, /fenced/)], back: [row(`Broker ${broker}`, /up/)] },
   broker: { path: `/brokers/${broker}`, gone: [text("main", /down \(fenced\) for/)], back: [text("main", /up for/)] },
-  reassign: { path: `/reassign?topic=${topic}`, gone: [text("main", new RegExp(topic))], back: [text("main", new RegExp(topic))] },
+  reassign: {
+    path: `/reassign?topic=${topic}`,
+    gone: [text("main", new RegExp(topic))],
+    back: [text("main", new RegExp(topic))],
+  },
 };
 
 const faults = [];
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox", "--renderer-process-limit=4"] });
-const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: "dark", bypassCSP: true, reducedMotion: "reduce" });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox", "--renderer-process-limit=4"],
+});
+const context = await browser.newContext({
+  viewport: { width: 1440, height: 900 },
+  colorScheme: "dark",
+  bypassCSP: true,
+  reducedMotion: "reduce",
+});
 context.setDefaultTimeout(WAIT_MS);
 const tabs = {};
 
@@ -55,10 +113,17 @@ async function open(name) {
   const page = await context.newPage();
   tabs[name] = page;
   page.on("pageerror", (error) => faults.push(`${name}: ${error.message}`));
-  page.on("console", (message) => message.type() === "error" && faults.push(`${name}: ${message.text()} ${message.location().url}`));
+  page.on(
+    "console",
+    (message) => message.type() === "error" && faults.push(`${name}: ${message.text()} ${message.location().url}`),
+  );
   await page.goto(`${url}/ui${PAGES[name].path}`, { waitUntil: "domcontentloaded" });
   await page.getByText(/^live, /).waitFor();
-  await page.waitForFunction(() => document.querySelector("main")?.childElementCount > 0 && document.querySelector("main [aria-label=loading]") === null);
+  await page.waitForFunction(
+    () =>
+      document.querySelector("main")?.childElementCount > 0 &&
+      document.querySelector("main [aria-label=loading]") === null,
+  );
   await page.evaluate(() => Object.assign(globalThis, { isAsOpened: true }));
 }
 
@@ -68,7 +133,10 @@ async function open(name) {
 async function shows(name, when, { selector, words }) {
   const found = tabs[name].locator(selector);
   const wanted = words === undefined ? found : found.filter({ hasText: words });
-  await wanted.first().waitFor({ state: "attached" }).catch(() => faults.push(`${name}: ${when}, ${selector} does not show ${words ?? "up"}`));
+  await wanted
+    .first()
+    .waitFor({ state: "attached" })
+    .catch(() => faults.push(`${name}: ${when}, ${selector} does not show ${words ?? "up"}`));
 }
 
 async function all(names, work) {
@@ -93,12 +161,19 @@ async function elections(led) {
   const page = tabs.timeline;
   const said = [];
   for (const partition of led) {
-    const mark = page.locator(`[data-kind=election]:has(title:text("${topic}-${partition}: leader changed from broker ${broker}"))`);
+    const mark = page.locator(
+      `[data-kind=election]:has(title:text("${topic}-${partition}: leader changed from broker ${broker}"))`,
+    );
     await mark.first().dispatchEvent("click");
     const detail = page.locator("section", { hasText: "Log entry" }).last();
     const facts = await detail.locator("dl > div").allInnerTexts();
     const lane = await mark.first().locator("xpath=..").locator("text").first().textContent();
-    said.push({ partition, lane, text: await detail.locator("h2").innerText(), facts: facts.map((fact) => fact.replace(/\s*\n\s*/g, ": ")) });
+    said.push({
+      partition,
+      lane,
+      text: await detail.locator("h2").innerText(),
+      facts: facts.map((fact) => fact.replace(/\s*\n\s*/g, ": ")),
+    });
   }
   return said;
 }
@@ -106,9 +181,21 @@ async function elections(led) {
 /** The frame that all pages share is checked on only one of them. */
 async function axe(name, where = name === "topics" ? "body" : "main") {
   await tabs[name].evaluate(axeSource);
-  const { violations } = await tabs[name].evaluate((part) => globalThis.axe.run(part, { resultTypes: ["violations"], runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"] }), where);
+  const { violations } = await tabs[name].evaluate(
+    (part) =>
+      globalThis.axe.run(part, {
+        resultTypes: ["violations"],
+        runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"],
+      }),
+    where,
+  );
   for (const violation of violations.filter((each) => ["serious", "critical"].includes(each.impact))) {
-    faults.push(`${name}: ${violation.id}: ${violation.nodes.slice(0, 3).map((node) => node.target.join(" ")).join("; ")} ${violation.nodes[0]?.any[0]?.message ?? ""}`);
+    faults.push(
+      `${name}: ${violation.id}: ${violation.nodes
+        .slice(0, 3)
+        .map((node) => node.target.join(" "))
+        .join("; ")} ${violation.nodes[0]?.any[0]?.message ?? ""}`,
+    );
   }
 }
 
@@ -118,12 +205,20 @@ async function drill() {
   await page.getByRole("button", { name: "Test failover" }).click();
   await page.getByRole("button", { name: "Start test" }).click();
   const words = await page.getByText(/The leader moved from broker/).innerText();
-  const gap = await page.getByText(/without a record during the failover/).locator("xpath=..").innerText();
+  const gap = await page
+    .getByText(/without a record during the failover/)
+    .locator("xpath=..")
+    .innerText();
   const [, from, to] = words.match(/from broker (\d+) to broker (\d+)/);
   const [canary] = Object.values((await asked("topics/__canary")).partitionsById);
-  if (from === to || canary.leader !== Number(to)) faults.push(`the drill says "${words}", and broker ${canary.leader} leads`);
+  if (from === to || canary.leader !== Number(to))
+    faults.push(`the drill says "${words}", and broker ${canary.leader} leads`);
   if (!/^[\d.]+ m?s\b/.test(gap)) faults.push(`the drill does not say how long it was: ${gap}`);
-  await shows("timeline", "after the drill", text("main", new RegExp(`__canary-0: leader changed from broker ${from} to broker ${to}`)));
+  await shows(
+    "timeline",
+    "after the drill",
+    text("main", new RegExp(`__canary-0: leader changed from broker ${from} to broker ${to}`)),
+  );
   await axe("brokers", "[role=dialog]");
   return `${gap.replaceAll("\n", " ")}: ${words}`;
 }
@@ -160,7 +255,8 @@ try {
   await all(names, async (name) => {
     if (name !== "overview") await shows(name, "once the broker is back", isWell);
     for (const each of PAGES[name].back) await shows(name, "once the broker is back", each);
-    if (!(await tabs[name].evaluate(() => globalThis.isAsOpened === true))) faults.push(`${name}: the page was loaded again on the way`);
+    if (!(await tabs[name].evaluate(() => globalThis.isAsOpened === true)))
+      faults.push(`${name}: the page was loaded again on the way`);
   });
   took(startedMs, "each of them has told that all is well");
   took(startedMs, await drill());

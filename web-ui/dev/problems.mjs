@@ -18,7 +18,8 @@ const run = promisify(exec);
 
 function option(name, otherwise) {
   const at = process.argv.indexOf(`--${name}`);
-  if (at < 0 && otherwise === undefined) throw new Error(`--${name} is missing: the head of problems.mjs has an example`);
+  if (at < 0 && otherwise === undefined)
+    throw new Error(`--${name} is missing: the head of problems.mjs has an example`);
   return at < 0 ? otherwise : process.argv[at + 1];
 }
 
@@ -28,10 +29,18 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core"
 const faults = [];
 if (shots !== "") mkdirSync(shots, { recursive: true });
 
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox"],
+});
 
 async function open(path, width, colorScheme) {
-  const context = await browser.newContext({ viewport: { width, height: 900 }, colorScheme, bypassCSP: true, reducedMotion: "reduce" });
+  const context = await browser.newContext({
+    viewport: { width, height: 900 },
+    colorScheme,
+    bypassCSP: true,
+    reducedMotion: "reduce",
+  });
   context.setDefaultTimeout(WAIT_MS);
   const page = await context.newPage();
   page.on("pageerror", (error) => faults.push(`${path}: ${error.message}`));
@@ -42,7 +51,12 @@ async function open(path, width, colorScheme) {
 /** Waits for an element with this text, and reports how long it took. */
 async function shows(page, selector, words, what) {
   const beganMs = performance.now();
-  await page.locator(selector).filter({ hasText: words }).first().waitFor().catch(() => faults.push(`${what}: ${selector} does not show ${words}`));
+  await page
+    .locator(selector)
+    .filter({ hasText: words })
+    .first()
+    .waitFor()
+    .catch(() => faults.push(`${what}: ${selector} does not show ${words}`));
   const tookMs = Math.round(performance.now() - beganMs);
   console.log(`${what}: after ${tookMs} ms`);
   return tookMs;
@@ -54,7 +68,12 @@ async function look(name, ...pages) {
     await page.evaluate(axeSource);
     const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
     for (const violation of violations.filter((each) => ["serious", "critical"].includes(each.impact))) {
-      faults.push(`${name}: ${violation.id}: ${violation.nodes.slice(0, 3).map((node) => node.target.join(" ")).join("; ")} ${violation.nodes[0]?.any[0]?.message ?? ""}`);
+      faults.push(
+        `${name}: ${violation.id}: ${violation.nodes
+          .slice(0, 3)
+          .map((node) => node.target.join(" "))
+          .join("; ")} ${violation.nodes[0]?.any[0]?.message ?? ""}`,
+      );
     }
   }
 }
@@ -65,7 +84,10 @@ async function fillUp() {
   if (led === undefined) throw new Error(`broker ${full} leads no partition of ${topic}`);
   await run(option("fill"));
   for (let sent = 0; sent < RECORDS_MAX; sent += 1) {
-    const answer = await fetch(`${url}/topics/${topic}/records?partition=${led}`, { method: "POST", body: "x".repeat(100_000) });
+    const answer = await fetch(`${url}/topics/${topic}/records?partition=${led}`, {
+      method: "POST",
+      body: "x".repeat(100_000),
+    });
     if (!answer.ok) return console.log(`refused after ${sent} records: ${await answer.text()}`);
   }
   throw new Error(`the disk of broker ${full} took ${RECORDS_MAX} records`);
@@ -83,11 +105,18 @@ function end(pid) {
 /** Suspends the gateway. Each page must report that in time, and recover without a reload. */
 async function loses(pages, what, hold, begin) {
   hold();
-  const took = await Promise.all(pages.map((page) => shows(page, "[role=alert]", /No connection to the gateway since \d\d:\d\d:\d\d/, what)));
+  const took = await Promise.all(
+    pages.map((page) => shows(page, "[role=alert]", /No connection to the gateway since \d\d:\d\d:\d\d/, what)),
+  );
   for (const each of took) if (each > LOST_MS_MAX) faults.push(`${what}: the page said so after ${each} ms`);
   await look(what.replaceAll(" ", "-"), ...pages);
   await begin();
-  for (const page of pages) await page.locator("[role=alert]").first().waitFor({ state: "detached" }).catch(() => faults.push(`${what}: the banner stays`));
+  for (const page of pages)
+    await page
+      .locator("[role=alert]")
+      .first()
+      .waitFor({ state: "detached" })
+      .catch(() => faults.push(`${what}: the banner stays`));
 }
 
 try {
@@ -96,32 +125,56 @@ try {
   const partitions = await open(`/topics/${topic}/partitions`, 1440, "light");
   const pages = [overview, phone, partitions];
   await shows(overview, "h1", /^Cluster is healthy$/, "a healthy cluster");
-  if ((await overview.getByRole("list", { name: "Problems" }).count()) > 0) faults.push("a healthy cluster has a list of problems");
+  if ((await overview.getByRole("list", { name: "Problems" }).count()) > 0)
+    faults.push("a healthy cluster has a list of problems");
   await look("healthy", ...pages);
 
   await fillUp();
-  const refuses = new RegExp(`Broker ${full} is rejecting writes: the disk of .* is full.*since \\d\\d:\\d\\d.*${topic}.*Free some space`, "s");
+  const refuses = new RegExp(
+    `Broker ${full} is rejecting writes: the disk of .* is full.*since \\d\\d:\\d\\d.*${topic}.*Free some space`,
+    "s",
+  );
   await shows(overview, "[aria-label=Problems] li[data-level=bad]", refuses, "a full disk");
   await shows(overview, "h1", /^Critical: \d/, "a full disk in the heading");
 
   await run(option("kill"));
-  await shows(overview, "[aria-label=Problems] li", new RegExp(`Broker ${broker} is down.*since \\d\\d:\\d\\d.*one fewer replica.*Start the broker`, "s"), "a dead broker");
-  await shows(overview, "main ol li", new RegExp(`Broker ${broker} went down.*; \\d+ partitions? moved`), "what happened");
-  const details = overview.locator("main ol li", { hasText: `Broker ${broker} went down` }).getByRole("button", { name: "Details" });
+  await shows(
+    overview,
+    "[aria-label=Problems] li",
+    new RegExp(`Broker ${broker} is down.*since \\d\\d:\\d\\d.*one fewer replica.*Start the broker`, "s"),
+    "a dead broker",
+  );
+  await shows(
+    overview,
+    "main ol li",
+    new RegExp(`Broker ${broker} went down.*; \\d+ partitions? moved`),
+    "what happened",
+  );
+  const details = overview
+    .locator("main ol li", { hasText: `Broker ${broker} went down` })
+    .getByRole("button", { name: "Details" });
   await details.click();
   await shows(overview, "main ol li[data-below=true]", /leader changed from broker/, "the details");
   const first = await overview.locator("[aria-label=Problems] li").first().innerText();
   if (!first.includes("is rejecting writes")) faults.push(`the most harmful problem is not the first: ${first}`);
   await look("problems", ...pages);
-  await overview.getByRole("link", { name: `Broker ${broker}`, exact: true }).first().click();
+  await overview
+    .getByRole("link", { name: `Broker ${broker}`, exact: true })
+    .first()
+    .click();
   await shows(overview, "main dl", /not measured/, "the page of the dead broker");
   await run(option("free"));
 
   const pid = Number(option("gateway-pid"));
-  await loses(pages, "a gateway that hangs", () => process.kill(pid, "SIGSTOP"), async () => {
-    end(pid);
-    await run(option("start-gateway"));
-  });
+  await loses(
+    pages,
+    "a gateway that hangs",
+    () => process.kill(pid, "SIGSTOP"),
+    async () => {
+      end(pid);
+      await run(option("start-gateway"));
+    },
+  );
 } catch (failure) {
   faults.push(failure.message);
 } finally {

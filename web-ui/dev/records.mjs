@@ -12,7 +12,10 @@ const list = `/topics/${orders}/records`;
 const rows = (page) => page.getByRole("table", { name: "Records" }).getByRole("row");
 const seen = (page, words) => page.getByText(words).first().waitFor();
 /** The full timestamps of the visible records. */
-const times = (page) => rows(page).locator("time").evaluateAll((all) => all.map((time) => time.title));
+const times = (page) =>
+  rows(page)
+    .locator("time")
+    .evaluateAll((all) => all.map((time) => time.title));
 
 async function search(page, words, found) {
   await page.getByRole("searchbox", { name: "Search records" }).fill(words);
@@ -23,7 +26,9 @@ async function search(page, words, found) {
 /** The stored record, with its bytes, for the URL of a record page. */
 async function stored(address) {
   const [, topic, partition, offset] = /topics\/([^/]+)\/records\/(\d+)\/(\d+)/.exec(address);
-  const answer = await fetch(`${url}/topics/${topic}/partitions/${partition}/records/${offset}?key_format=base64&value=base64`);
+  const answer = await fetch(
+    `${url}/topics/${topic}/partitions/${partition}/records/${offset}?key_format=base64&value=base64`,
+  );
   check(answer.ok, `${address} is ${answer.status}`);
   return answer.json();
 }
@@ -82,14 +87,20 @@ const PROMISES = {
     const page = await open(list);
     await rows(page).nth(1).waitFor();
     const network = await page.context().newCDPSession(page);
-    const throughput = (bytesPerS) => network.send("Network.emulateNetworkConditions", { offline: false, latency: 0, downloadThroughput: bytesPerS, uploadThroughput: -1 });
+    const throughput = (bytesPerS) =>
+      network.send("Network.emulateNetworkConditions", {
+        offline: false,
+        latency: 0,
+        downloadThroughput: bytesPerS,
+        uploadThroughput: -1,
+      });
     await throughput(60_000);
     await search(page, "Porto", /^[1-9]\d* records? found$/);
     await page.getByRole("button", { name: "Stop" }).click();
     const stopped = Number.parseInt(await page.getByRole("heading", { name: /found$/ }).innerText(), 10);
     check(stopped < 1_000, `${stopped} records came before the stop`);
     await throughput(-1);
-    for (let found = ""; found !== `${ORDERS / 4}`; ) {
+    for (let found = ""; found !== `${ORDERS / 4}`;) {
       await page.getByRole("button", { name: "Continue" }).click();
       await page.getByRole("button", { name: "Stop" }).waitFor({ state: "detached" });
       found = (await page.getByRole("heading", { name: /found$/ }).innerText()).replace(/\D/g, "");
@@ -115,8 +126,13 @@ const PROMISES = {
     check((await rows(alone).count()) === 0, "the page has a list too");
     await alone.getByRole("button", { name: "Produce again" }).click();
     const [first, second] = [await stored(link), await sent(alone)];
-    const same = ["partition", "key", "value", "headers"].filter((part) => JSON.stringify(first[part]) !== JSON.stringify(second[part]));
-    check(first.offset !== second.offset && same.length === 0, `stored was ${JSON.stringify(first)}, and produced again ${JSON.stringify(second)}`);
+    const same = ["partition", "key", "value", "headers"].filter(
+      (part) => JSON.stringify(first[part]) !== JSON.stringify(second[part]),
+    );
+    check(
+      first.offset !== second.offset && same.length === 0,
+      `stored was ${JSON.stringify(first)}, and produced again ${JSON.stringify(second)}`,
+    );
   },
   "a record of a megabyte shows its beginning, and the rest on request": async (open) => {
     const page = await open(`/topics/${kinds}/records/0/2`);
@@ -140,7 +156,11 @@ const PROMISES = {
     await dialog.getByLabel("Partition").fill("2");
     await dialog.getByLabel("Tombstone").check();
     const { partition, key, value, headers } = await sent(page);
-    check(JSON.stringify([partition, key, value, headers]) === JSON.stringify([2, { base64: Buffer.from("by hand").toString("base64") }, null, { source: "a browser" }]), `stored is ${JSON.stringify({ partition, key, value, headers })}`);
+    check(
+      JSON.stringify([partition, key, value, headers]) ===
+        JSON.stringify([2, { base64: Buffer.from("by hand").toString("base64") }, null, { source: "a browser" }]),
+      `stored is ${JSON.stringify({ partition, key, value, headers })}`,
+    );
   },
   "fields of JSON become columns": async (open) => {
     const page = await open(list);
@@ -148,7 +168,10 @@ const PROMISES = {
     await page.getByLabel("/customer/city").check();
     await page.keyboard.press("Escape");
     await page.getByRole("columnheader", { name: "customer/city" }).waitFor();
-    await page.getByRole("cell", { name: /^(Porto|Gdańsk|Lagos|Kyoto)$/ }).first().waitFor();
+    await page
+      .getByRole("cell", { name: /^(Porto|Gdańsk|Lagos|Kyoto)$/ })
+      .first()
+      .waitFor();
   },
   "numbers, MessagePack, CBOR and the offsets of groups are readable": async (open) => {
     const page = await open(`/topics/${kinds}/records/0/0`);
@@ -157,7 +180,10 @@ const PROMISES = {
     await seen(page, '"sensor": 7');
     await seen(await open(`/topics/${kinds}/records/0/1?as=cbor`), '"sensor": 99');
     const offsets = await open(`/topics/__consumer_offsets/records?filter=${group}`, { theme: "dark" });
-    await rows(offsets).filter({ hasText: `"topic":"${kinds}"` }).first().waitFor();
+    await rows(offsets)
+      .filter({ hasText: `"topic":"${kinds}"` })
+      .first()
+      .waitFor();
   },
   "the playground lists each record once": async (open) => {
     const page = await open(`/playground?topic=${prefix}-hello`, { viewport: PHONE });
@@ -170,26 +196,48 @@ const PROMISES = {
   },
   "a phone shows records on its first screen": async (open) => {
     const page = await open(list, { viewport: PHONE });
-    const { y, height } = await rows(page).filter({ has: page.locator("time") }).nth(1).boundingBox();
+    const { y, height } = await rows(page)
+      .filter({ has: page.locator("time") })
+      .nth(1)
+      .boundingBox();
     check(y + height <= PHONE.height, `the second record ends at ${y + height} px`);
   },
   "the sample of a topic's schema can be produced": async (open) => {
-    const fields = [["id", "long"], ["note", ["null", "string"]], ["at", { type: "long", logicalType: "timestamp-millis" }], ["price", { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 }], ["hash", { type: "fixed", name: "Hash", size: 4 }], ["next", ["null", "Order"]]];
+    const fields = [
+      ["id", "long"],
+      ["note", ["null", "string"]],
+      ["at", { type: "long", logicalType: "timestamp-millis" }],
+      ["price", { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 }],
+      ["hash", { type: "fixed", name: "Hash", size: 4 }],
+      ["next", ["null", "Order"]],
+    ];
     const schemas = {
       AVRO: JSON.stringify({ type: "record", name: "Order", fields: fields.map(([name, type]) => ({ name, type })) }),
-      JSON: JSON.stringify({ type: "object", required: ["id", "tags"], properties: { id: { type: "integer", minimum: 5 }, tags: { type: "array", items: { enum: ["a"] } } } }),
-      PROTOBUF: 'syntax = "proto3"; message Order { int64 id = 1; repeated Item items = 2; oneof pay { string card = 3; string iban = 4; } State state = 5; enum State { NEW = 0; } } message Item { string name = 1; }',
+      JSON: JSON.stringify({
+        type: "object",
+        required: ["id", "tags"],
+        properties: { id: { type: "integer", minimum: 5 }, tags: { type: "array", items: { enum: ["a"] } } },
+      }),
+      PROTOBUF:
+        'syntax = "proto3"; message Order { int64 id = 1; repeated Item items = 2; oneof pay { string card = 3; string iban = 4; } State state = 5; enum State { NEW = 0; } } message Item { string name = 1; }',
     };
     for (const [schemaType, schema] of Object.entries(schemas)) {
       const topic = `${prefix}-${schemaType}`;
       await fetch(`${url}/topics/${topic}/records`, { method: "POST", body: "first" });
-      await fetch(`${url}/subjects/${topic}-value/versions`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ schemaType, schema }) });
+      await fetch(`${url}/subjects/${topic}-value/versions`, {
+        method: "POST",
+        headers: { "Content-Type": "application/json" },
+        body: JSON.stringify({ schemaType, schema }),
+      });
       const page = await open(`/topics/${topic}/records`);
       await page.getByRole("button", { name: "Produce", exact: true }).click();
       await page.getByRole("dialog").getByRole("table", { name: "Fields of version 1" }).waitFor();
       await page.getByRole("button", { name: "Insert sample value" }).click();
       const record = JSON.stringify(await sent(page));
-      check(/"value":(\{"base64":)?"AAAA/.test(record), `the ${schemaType} sample was stored without a schema: ${record}`);
+      check(
+        /"value":(\{"base64":)?"AAAA/.test(record),
+        `the ${schemaType} sample was stored without a schema: ${record}`,
+      );
     }
   },
   "a phone shows the newest end of the chart, which is one tab stop": async (open) => {
@@ -198,10 +246,16 @@ const PROMISES = {
     await bars.last().waitFor();
     const { x, width } = await bars.last().boundingBox();
     check(x >= 0 && x + width <= PHONE.width, `the newest bar is at ${x} px`);
-    check((await bars.evaluateAll((all) => all.filter((bar) => bar.tabIndex === 0).length)) === 1, "the bars are several tab stops");
+    check(
+      (await bars.evaluateAll((all) => all.filter((bar) => bar.tabIndex === 0).length)) === 1,
+      "the bars are several tab stops",
+    );
     await bars.last().focus();
     await page.keyboard.press("ArrowLeft");
-    check(await bars.nth(-2).evaluate((bar) => bar === document.activeElement), "the arrow keys do not go to the next bar");
+    check(
+      await bars.nth(-2).evaluate((bar) => bar === document.activeElement),
+      "the arrow keys do not go to the next bar",
+    );
   },
   "a record opens and closes with the keyboard": async (open) => {
     const page = await open(list);
@@ -211,7 +265,12 @@ const PROMISES = {
     await page.getByRole("complementary", { name: "Record" }).waitFor();
     await page.keyboard.press("Escape");
     await page.getByRole("complementary", { name: "Record" }).waitFor({ state: "detached" });
-    check(await rows(page).nth(2).evaluate((row) => row === document.activeElement), "the keyboard is not back in the list");
+    check(
+      await rows(page)
+        .nth(2)
+        .evaluate((row) => row === document.activeElement),
+      "the keyboard is not back in the list",
+    );
   },
 };
 

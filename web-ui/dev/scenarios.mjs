@@ -31,7 +31,10 @@ async function violationsOn(page) {
  * page @returns the number of failed scenarios
  */
 export async function keepAll(url, promises) {
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+  const browser = await chromium.launch({
+    executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+    args: ["--no-sandbox"],
+  });
   const contexts = new Map();
   let broken = 0;
   for (const [sentence, act] of Object.entries(promises)) {
@@ -42,7 +45,16 @@ export async function keepAll(url, promises) {
       const look = `${viewport.width} ${theme}`;
       // Pages with the same viewport and theme share a context, which has loaded the scripts. Its time zone differs
       // from that of the records' timestamps.
-      const context = contexts.get(look) ?? (await browser.newContext({ viewport, colorScheme: theme, timezoneId: "Asia/Kolkata", bypassCSP: true, reducedMotion: "reduce", permissions: ["clipboard-read", "clipboard-write"] }));
+      const context =
+        contexts.get(look) ??
+        (await browser.newContext({
+          viewport,
+          colorScheme: theme,
+          timezoneId: "Asia/Kolkata",
+          bypassCSP: true,
+          reducedMotion: "reduce",
+          permissions: ["clipboard-read", "clipboard-write"],
+        }));
       contexts.set(look, context);
       context.setDefaultTimeout(WAIT_MS);
       const page = await context.newPage();
@@ -63,7 +75,11 @@ export async function keepAll(url, promises) {
       await pages.at(-1)?.screenshot({ path: `${PICTURES}/${broken}.png` });
       faults.push(`the page is in ${PICTURES}/${broken}.png`);
     }
-    console.log(faults.length === 0 ? `✓ ${sentence} (${Math.round(performance.now() - beganMs)} ms)` : `✕ ${sentence}: ${faults.join("; ")}`);
+    console.log(
+      faults.length === 0
+        ? `✓ ${sentence} (${Math.round(performance.now() - beganMs)} ms)`
+        : `✕ ${sentence}: ${faults.join("; ")}`,
+    );
     await Promise.all(pages.map((page) => page.close()));
   }
   await browser.close();

@@ -25,20 +25,38 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core"
 const faults = [];
 mkdirSync(out, { recursive: true });
 
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox", "--force-color-profile=srgb"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox", "--force-color-profile=srgb"],
+});
 
 async function look(name, theme, width) {
-  const context = await browser.newContext({ viewport: { width: Number(width), height: WIDTHS[width] ?? 900 }, colorScheme: theme, bypassCSP: true, reducedMotion: "reduce" });
+  const context = await browser.newContext({
+    viewport: { width: Number(width), height: WIDTHS[width] ?? 900 },
+    colorScheme: theme,
+    bypassCSP: true,
+    reducedMotion: "reduce",
+  });
   const page = await context.newPage();
   const title = `${name} (${theme}, ${width})`;
   page.on("pageerror", (error) => faults.push(`${title}: ${error.message}`));
   page.on("console", (message) => {
     // These pages exist to show an error, so it is expected.
-    const isShown = message.text().includes({ missing: "404", "schema-invalid": "422", "sql-fault": "400" }[name] ?? "none");
+    const isShown = message
+      .text()
+      .includes({ missing: "404", "schema-invalid": "422", "sql-fault": "400" }[name] ?? "none");
     if (message.type() === "error" && !isShown) faults.push(`${title}: ${message.text()}`);
   });
   await page.goto(`${url}/ui${PAGES[name].path}`, { waitUntil: "domcontentloaded" });
-  await page.waitForFunction(() => document.querySelector("main")?.childElementCount > 0 && document.querySelector("main [aria-label=loading]") === null, undefined, { timeout: 8_000 }).catch(() => faults.push(`${title}: still loading after 8 s`));
+  await page
+    .waitForFunction(
+      () =>
+        document.querySelector("main")?.childElementCount > 0 &&
+        document.querySelector("main [aria-label=loading]") === null,
+      undefined,
+      { timeout: 8_000 },
+    )
+    .catch(() => faults.push(`${title}: still loading after 8 s`));
   await page.waitForTimeout(SETTLED_MS);
   try {
     await PAGES[name].act?.(page);
@@ -52,7 +70,12 @@ async function look(name, theme, width) {
   await page.evaluate(axeSource);
   const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
   for (const violation of violations.filter((each) => ["serious", "critical"].includes(each.impact))) {
-    faults.push(`${title}: ${violation.id}: ${violation.nodes.slice(0, 3).map((node) => node.target.join(" ")).join("; ")} ${violation.nodes[0]?.any[0]?.message ?? ""}`);
+    faults.push(
+      `${title}: ${violation.id}: ${violation.nodes
+        .slice(0, 3)
+        .map((node) => node.target.join(" "))
+        .join("; ")} ${violation.nodes[0]?.any[0]?.message ?? ""}`,
+    );
   }
   await context.close();
 }

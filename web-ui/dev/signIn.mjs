@@ -14,8 +14,15 @@ const url = option("url", "http://localhost:8080");
 const admin = { user: option("user", "admin"), password: option("password", "s3cret") };
 const alice = { user: "alice", password: "wonderland" };
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core"), "utf8");
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
-const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, bypassCSP: true, reducedMotion: "reduce" });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox"],
+});
+const context = await browser.newContext({
+  viewport: { width: 1440, height: 900 },
+  bypassCSP: true,
+  reducedMotion: "reduce",
+});
 context.setDefaultTimeout(WAIT_MS);
 const page = await context.newPage();
 const errors = [];
@@ -28,13 +35,19 @@ const pages = () => page.getByRole("navigation", { name: "Pages" });
 async function isAccessible(what) {
   await page.evaluate(axeSource);
   const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
-  if (violations.length > 0) throw new Error(`${what}: ${violations.map(({ id, nodes }) => `${id} at ${nodes[0].target.join(" ")}`).join("; ")}`);
+  if (violations.length > 0)
+    throw new Error(
+      `${what}: ${violations.map(({ id, nodes }) => `${id} at ${nodes[0].target.join(" ")}`).join("; ")}`,
+    );
 }
 
 /** Opens a dialog with a button, fills in its fields by the start of their labels, and confirms it. */
 async function submit(opener, fields, action = opener) {
   await button(opener).click();
-  for (const [label, value] of Object.entries(fields)) await dialog().getByRole("textbox", { name: new RegExp(`^${label}`) }).fill(value);
+  for (const [label, value] of Object.entries(fields))
+    await dialog()
+      .getByRole("textbox", { name: new RegExp(`^${label}`) })
+      .fill(value);
   await dialog().getByRole("button", { name: action, exact: true }).click();
 }
 
@@ -63,7 +76,9 @@ const STEPS = {
     await pages().getByRole("link", { name: "Security" }).click();
     await button("Add user").click();
     await dialog().getByLabel(/^User/).fill(alice.user);
-    await dialog().getByLabel(/^Password/).fill(alice.password);
+    await dialog()
+      .getByLabel(/^Password/)
+      .fill(alice.password);
     await isAccessible("the dialog that adds a user");
     await dialog().getByRole("button", { name: "Add user" }).click();
     await page.getByRole("row", { name: /alice/ }).click();
@@ -84,7 +99,9 @@ const STEPS = {
   "Add user rejects an existing name": async () => {
     await button("Add user").click();
     await dialog().getByLabel(/^User/).fill(alice.user);
-    await dialog().getByLabel(/^Password/).fill("replacement");
+    await dialog()
+      .getByLabel(/^Password/)
+      .fill("replacement");
     await dialog().getByText("User alice already exists.").waitFor();
     await button("Cancel").click();
   },
@@ -92,7 +109,9 @@ const STEPS = {
     await table("Users").getByText(admin.user, { exact: true }).click();
     await page.getByText("Super user", { exact: true }).waitFor();
     await button("Delete user").click();
-    await dialog().getByText(/is the only administrator/).waitFor();
+    await dialog()
+      .getByText(/is the only administrator/)
+      .waitFor();
     await button("Cancel").click();
   },
   "a group gets a member and a preset": async () => {
@@ -139,8 +158,14 @@ const STEPS = {
     await page.getByRole("link", { name: "orders" }).waitFor();
     if ((await page.getByText("salaries").count()) > 0) throw new Error("salaries is shown");
     if ((await button("Create topic").count()) > 0) throw new Error("a topic can be created");
-    if ((await pages().getByRole("link", { name: "Brokers" }).count()) > 0) throw new Error("the page of brokers is offered");
-    if ((await pages().getByText(/^(Observe|Operate|Metrics)$/).count()) > 0) throw new Error("the navigation has an empty heading or the link to the metrics");
+    if ((await pages().getByRole("link", { name: "Brokers" }).count()) > 0)
+      throw new Error("the page of brokers is offered");
+    if (
+      (await pages()
+        .getByText(/^(Observe|Operate|Metrics)$/)
+        .count()) > 0
+    )
+      throw new Error("the navigation has an empty heading or the link to the metrics");
   },
   "is not offered what the ACLs do not allow": async () => {
     await page.getByRole("link", { name: "orders" }).click();
@@ -149,12 +174,17 @@ const STEPS = {
   },
   "and is refused the other topic in words": async () => {
     await page.goto(`${url}/ui/topics/salaries/partitions`);
-    await page.getByRole("alert").getByText(/User:alice is not authorized to DESCRIBE topic salaries/).waitFor();
+    await page
+      .getByRole("alert")
+      .getByText(/User:alice is not authorized to DESCRIBE topic salaries/)
+      .waitFor();
   },
   "creates and revokes an API key on the account page": async () => {
     await pages().getByRole("link", { name: alice.user }).click();
     await button("New API key").click();
-    await dialog().getByLabel(/^Label/).fill("laptop");
+    await dialog()
+      .getByLabel(/^Label/)
+      .fill("laptop");
     await dialog().getByRole("combobox", { name: "Expires" }).selectOption("30");
     await button("Create key").click();
     await dialog().getByText("Copy the key now.").waitFor();
@@ -166,9 +196,15 @@ const STEPS = {
   },
   "changes the password, and signs in with the new one": async () => {
     await button("Change password").click();
-    await dialog().getByLabel(/^Current password/).fill(alice.password);
-    await dialog().getByLabel(/^New password/).fill("looking-glass");
-    await dialog().getByLabel(/^Repeat/).fill("looking-glass");
+    await dialog()
+      .getByLabel(/^Current password/)
+      .fill(alice.password);
+    await dialog()
+      .getByLabel(/^New password/)
+      .fill("looking-glass");
+    await dialog()
+      .getByLabel(/^Repeat/)
+      .fill("looking-glass");
     await Promise.all([page.waitForEvent("load"), dialog().getByRole("button", { name: "Change password" }).click()]);
     await signIn({ ...alice, password: "looking-glass" });
     await page.getByRole("heading", { name: "Account" }).waitFor();
@@ -176,9 +212,16 @@ const STEPS = {
     await page.getByRole("link", { name: "orders" }).waitFor();
   },
   "and is asked to sign in again once there is another password": async () => {
-    const headers = { Authorization: `Basic ${btoa(`${admin.user}:${admin.password}`)}`, "Content-Type": "application/json" };
+    const headers = {
+      Authorization: `Basic ${btoa(`${admin.user}:${admin.password}`)}`,
+      "Content-Type": "application/json",
+    };
     const { data } = await (await fetch(`${url}/v3/clusters`, { headers })).json();
-    await fetch(`${url}/v3/clusters/${data[0].cluster_id}/users/${alice.user}`, { method: "PUT", headers, body: JSON.stringify({ password: "another" }) });
+    await fetch(`${url}/v3/clusters/${data[0].cluster_id}/users/${alice.user}`, {
+      method: "PUT",
+      headers,
+      body: JSON.stringify({ password: "another" }),
+    });
     await page.getByRole("heading", { name: "Sign in to Taffrail" }).waitFor();
   },
   "nothing was thrown on the way": () => {

@@ -12,14 +12,18 @@ function option(name, standard) {
 }
 
 const seconds = Number(option("seconds", "10"));
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox"],
+});
 const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
 await page.goto(`${option("url", "http://localhost:8080")}/ui${option("page", "/topics")}`);
 await page.locator("main [role=row]").nth(2).waitFor();
 await page.waitForTimeout(SETTLED_MS);
 const profile = await page.context().newCDPSession(page);
 await profile.send("Performance.enable", { timeDomain: "threadTicks" });
-const cpuMs = async () => 1000 * (await profile.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value;
+const cpuMs = async () =>
+  1000 * (await profile.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value;
 const beforeMs = await cpuMs();
 const frames = await page.evaluate(
   ([lengthMs, stepPx]) =>
@@ -43,6 +47,10 @@ const frames = await page.evaluate(
 const sorted = frames.toSorted((left, right) => left - right);
 const at = (share) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))].toFixed(1);
 const tookMs = (await cpuMs()) - beforeMs;
-console.log(`${frames.length} frames in ${seconds} s: median ${at(0.5)} ms, p99 ${at(0.99)} ms, longest ${at(1)} ms; CPU ${(tookMs / frames.length).toFixed(1)} ms a frame, ${((100 * tookMs) / (seconds * 1000)).toFixed(0)} % of a core`);
-console.log((await page.locator("main").innerText()).split("\n").find((line) => /\breceived\b|\btopics?\b/.test(line)) ?? "");
+console.log(
+  `${frames.length} frames in ${seconds} s: median ${at(0.5)} ms, p99 ${at(0.99)} ms, longest ${at(1)} ms; CPU ${(tookMs / frames.length).toFixed(1)} ms a frame, ${((100 * tookMs) / (seconds * 1000)).toFixed(0)} % of a core`,
+);
+console.log(
+  (await page.locator("main").innerText()).split("\n").find((line) => /\breceived\b|\btopics?\b/.test(line)) ?? "",
+);
 await browser.close();

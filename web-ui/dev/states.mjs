@@ -11,7 +11,14 @@ const USER = { username: "restricted", password: "restricted-password" };
 const OFFER_MS = 2_000;
 
 /** @param spare the server that starts and stops one more broker */
-export function stateChecks({ page, url, spare, entries, api, tools: { created, newName, show, state, confirm, announcement, waitMs } }) {
+export function stateChecks({
+  page,
+  url,
+  spare,
+  entries,
+  api,
+  tools: { created, newName, show, state, confirm, announcement, waitMs },
+}) {
   // Not a dialog that shows a result, such as a new secret.
   const dialog = page.getByRole("dialog").filter({ has: page.locator("[data-action]") });
   const titles = Object.values(DESTRUCTIVE).flat();
@@ -22,7 +29,10 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
     await page.locator("main h1, main [role=alert]").first().waitFor();
     const before = await state(entry, name);
     page.setDefaultTimeout(expected === undefined ? OFFER_MS : waitMs);
-    const isOpen = await entry.open(name).then(() => true, () => false);
+    const isOpen = await entry.open(name).then(
+      () => true,
+      () => false,
+    );
     page.setDefaultTimeout(waitMs);
     check(isOpen || expected === undefined, "the dialog did not open");
     if (!isOpen) return;
@@ -32,23 +42,39 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
     check(expected?.test(text) ?? true, `${text} does not match ${expected}`);
     if ((await dialog.getByRole("alert").count()) === 0 && (await button.isEnabled())) {
       await confirm();
-      await until("an error or the end of the dialog", async () => (await dialog.count()) === 0 || (await dialog.getByRole("alert").count()) > 0);
+      await until(
+        "an error or the end of the dialog",
+        async () => (await dialog.count()) === 0 || (await dialog.getByRole("alert").count()) > 0,
+      );
     }
     const isChanged = async () => (await state(entry, name)) !== before && ((await entry.result?.(name)) ?? true);
-    if ((await dialog.count()) === 0) await until("the announced change", isChanged).catch(async () => check(false, `it announced "${text}", and ${before} became ${await state(entry, name)}`));
+    if ((await dialog.count()) === 0)
+      await until("the announced change", isChanged).catch(async () =>
+        check(false, `it announced "${text}", and ${before} became ${await state(entry, name)}`),
+      );
     else check((await state(entry, name)) === before, `it reported an error, but changed ${before}`);
   }
 
   async function says(path, expected, forbidden) {
     await show({ path: () => path, isCached: true });
-    await until(path, async () => expected.test(await words())).catch(async () => check(false, `${path} does not say ${expected}: ${await words()}`));
+    await until(path, async () => expected.test(await words())).catch(async () =>
+      check(false, `${path} does not say ${expected}: ${await words()}`),
+    );
     const claim = forbidden.exec(await words());
     check(claim === null, `${path} says "${claim}"`);
   }
 
   const checks = {};
   const allow = (type, name, operation) =>
-    api("POST", `${CLUSTER}/acls`, { resource_type: type, resource_name: name, pattern_type: type === "CLUSTER" ? "LITERAL" : "PREFIXED", principal: `User:${USER.username}`, host: "*", operation, permission: "ALLOW" });
+    api("POST", `${CLUSTER}/acls`, {
+      resource_type: type,
+      resource_name: name,
+      pattern_type: type === "CLUSTER" ? "LITERAL" : "PREFIXED",
+      principal: `User:${USER.username}`,
+      host: "*",
+      operation,
+      permission: "ALLOW",
+    });
   checks["Restricted: signs in"] = async () => {
     await api("PUT", `${CLUSTER}/users/${USER.username}`, { password: USER.password });
     for (const operation of ["DESCRIBE", "DESCRIBE_CONFIGS"]) await allow("CLUSTER", "kafka-cluster", operation);
@@ -72,7 +98,8 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
     await says(`/topics/${topic}/groups`, /that you may see/, /Groups ?0|No consumer groups(?! that)/);
   };
   for (const title of titles) {
-    checks[`Restricted: ${title}`] = async () => doesWhatItAnnounces(entries[title], await created(entries[title]), entries[title].announces?.restricted);
+    checks[`Restricted: ${title}`] = async () =>
+      doesWhatItAnnounces(entries[title], await created(entries[title]), entries[title].announces?.restricted);
   }
 
   const prepared = new Map();
@@ -81,9 +108,15 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
     await page.goto(`${url}/ui/nowhere`);
     const known = Object.keys((await api("GET", "/ui/v1/nodes")).brokers);
     await api("POST", `${spare}/start`);
-    const added = async () => Object.entries((await api("GET", "/ui/v1/nodes")).brokers).find(([id, broker]) => !known.includes(id) && broker.state === "up")?.[0];
+    const added = async () =>
+      Object.entries((await api("GET", "/ui/v1/nodes")).brokers).find(
+        ([id, broker]) => !known.includes(id) && broker.state === "up",
+      )?.[0];
     await until("the new broker", added);
-    const assignments = [known[0], await added()].map((id, partition) => ({ partition_id: partition, broker_ids: [Number(id)] }));
+    const assignments = [known[0], await added()].map((id, partition) => ({
+      partition_id: partition,
+      broker_ids: [Number(id)],
+    }));
     for (const title of ["pages", ...titles.filter((each) => entries[each].offline !== undefined)]) {
       const name = newName();
       await api("POST", `${CLUSTER}/topics`, { topic_name: name, replicas_assignments: assignments });
@@ -92,7 +125,10 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
       prepared.set(title, name);
     }
     await api("POST", `${spare}/stop`);
-    await until("an offline partition", async () => (await api("GET", `/ui/v1/topics/${prepared.get("pages")}`)).offline > 0);
+    await until(
+      "an offline partition",
+      async () => (await api("GET", `/ui/v1/topics/${prepared.get("pages")}`)).offline > 0,
+    );
   };
   checks["Offline: no page shows something unknown as none"] = async () => {
     const name = prepared.get("pages");
@@ -102,7 +138,12 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
     await says("/", /Critical/, /Offline 0/i);
   };
   for (const title of titles) {
-    checks[`Offline: ${title}`] = async () => doesWhatItAnnounces(entries[title], prepared.get(title) ?? (await created(entries[title])), entries[title].announces?.offline);
+    checks[`Offline: ${title}`] = async () =>
+      doesWhatItAnnounces(
+        entries[title],
+        prepared.get(title) ?? (await created(entries[title])),
+        entries[title].announces?.offline,
+      );
   }
   return checks;
 }

@@ -7,7 +7,10 @@ const WAIT_MS = 15_000;
 const at = process.argv.indexOf("--url");
 const url = at < 0 ? "http://localhost:8099" : process.argv[at + 1];
 const topic = `walk-${Date.now().toString(36)}`;
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox"],
+});
 const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
 context.setDefaultTimeout(WAIT_MS);
 const page = await context.newPage();
@@ -31,7 +34,10 @@ const STEPS = {
     await page.getByRole("textbox", { name: "Value", exact: true }).fill('{"step":"sent by hand"}');
     await page.getByRole("button", { name: "Send" }).click();
     await seen(/partition 0, offset 0: committed/);
-    await page.getByRole("list", { name: `records of ${topic}` }).getByText("sent by hand").waitFor();
+    await page
+      .getByRole("list", { name: `records of ${topic}` })
+      .getByText("sent by hand")
+      .waitFor();
   },
   "the palette finds the topic": async () => {
     await page.keyboard.press("Control+k");

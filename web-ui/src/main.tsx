@@ -16,7 +16,8 @@ const UNAUTHORIZED = 401;
 
 /** An expired session shows up as a 401 in the next response, and the page then reloads the session. */
 function onError(error: Error): void {
-  if (error instanceof Refused && error.problem.status === UNAUTHORIZED) void queries.invalidateQueries({ queryKey: SESSION_KEY });
+  if (error instanceof Refused && error.problem.status === UNAUTHORIZED)
+    void queries.invalidateQueries({ queryKey: SESSION_KEY });
 }
 
 const queries: QueryClient = new QueryClient({

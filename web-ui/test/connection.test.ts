@@ -30,7 +30,9 @@ class Server {
   pass(ms: number): void {
     const endMs = this.nowMs + ms;
     for (;;) {
-      const due = this.timers.filter((timer) => !timer.isCancelled && timer.atMs <= endMs).toSorted((a, b) => a.atMs - b.atMs)[0];
+      const due = this.timers
+        .filter((timer) => !timer.isCancelled && timer.atMs <= endMs)
+        .toSorted((a, b) => a.atMs - b.atMs)[0];
       if (due === undefined) break;
       due.isCancelled = true;
       this.nowMs = due.atMs;
@@ -90,7 +92,9 @@ describe("the live connection", () => {
 
     server.socket.opens();
 
-    expect(server.socket.said).toEqual([{ op: "subscribe", id: expect.any(String), channel: "topic", params: { name: "orders" } }]);
+    expect(server.socket.said).toEqual([
+      { op: "subscribe", id: expect.any(String), channel: "topic", params: { name: "orders" } },
+    ]);
   });
 
   it("gives a snapshot and then the changes in their order", () => {
@@ -99,7 +103,11 @@ describe("the live connection", () => {
     server.socket.tells({ id, seq: 1, type: "delta", data: { a: 2 } });
     server.socket.tells({ id, seq: 2, type: "append", data: [3] });
 
-    expect(heard.frames).toEqual([["snapshot", { a: 1 }], ["delta", { a: 2 }], ["append", [3]]]);
+    expect(heard.frames).toEqual([
+      ["snapshot", { a: 1 }],
+      ["delta", { a: 2 }],
+      ["append", [3]],
+    ]);
   });
 
   it("begins again under a new id when a change is missing, and passes over the old one", () => {
@@ -114,7 +122,10 @@ describe("the live connection", () => {
 
     server.socket.tells({ id, seq: 3, type: "delta", data: "late" });
     server.socket.tells({ id: again.id, seq: 0, type: "snapshot", data: "new" });
-    expect(heard.frames).toEqual([["snapshot", "old"], ["snapshot", "new"]]);
+    expect(heard.frames).toEqual([
+      ["snapshot", "old"],
+      ["snapshot", "new"],
+    ]);
   });
 
   it("does not believe a change that comes before the snapshot", () => {
@@ -234,7 +245,12 @@ describe("the live connection", () => {
   it("asks again after a refusal that may pass by, unless nobody wants it any more", () => {
     connection.start();
     server.socket.opens();
-    const refuse = () => server.socket.tells({ id: server.socket.said.at(-1)!.id, type: "error", problem: { title: "Not ready", status: 503, detail: "no leader", retryable: true } });
+    const refuse = () =>
+      server.socket.tells({
+        id: server.socket.said.at(-1)!.id,
+        type: "error",
+        problem: { title: "Not ready", status: 503, detail: "no leader", retryable: true },
+      });
     const end = connection.subscribe("overview", {}, heard);
     refuse();
     server.pass(2_000);
@@ -248,7 +264,11 @@ describe("the live connection", () => {
 
   it("tells why a subscription was refused, and does not ask again", () => {
     const id = subscribed();
-    server.socket.tells({ id, type: "error", problem: { title: "Bad request", status: 400, detail: "sort x is not known" } });
+    server.socket.tells({
+      id,
+      type: "error",
+      problem: { title: "Bad request", status: 400, detail: "sort x is not known" },
+    });
     server.socket.breaks();
     server.pass(500);
     server.socket.opens();
@@ -259,13 +279,20 @@ describe("the live connection", () => {
 
   it("asks again for what is not there, since it may be made while somebody looks", () => {
     const id = subscribed();
-    server.socket.tells({ id, type: "error", problem: { title: "Not found", status: 404, detail: "there is no topic x", retryable: false } });
+    server.socket.tells({
+      id,
+      type: "error",
+      problem: { title: "Not found", status: 404, detail: "there is no topic x", retryable: false },
+    });
     server.pass(2_000);
     const again = server.socket.said.at(-1)!.id;
     server.socket.tells({ id: again, seq: 0, type: "snapshot", data: { name: "x" } });
 
     expect(again).not.toBe(id);
-    expect(heard.frames).toEqual([["failed", "there is no topic x"], ["snapshot", { name: "x" }]]);
+    expect(heard.frames).toEqual([
+      ["failed", "there is no topic x"],
+      ["snapshot", { name: "x" }],
+    ]);
   });
 
   function subscribed(): string {

@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { milliseconds } from "../src/format/times";
 import { stripOf } from "../src/pages/drill/strip";
 
-const every = (stepMs: number, fromMs: number, toMs: number) => Array.from({ length: Math.floor((toMs - fromMs) / stepMs) + 1 }, (_, i) => fromMs + i * stepMs);
+const every = (stepMs: number, fromMs: number, toMs: number) =>
+  Array.from({ length: Math.floor((toMs - fromMs) / stepMs) + 1 }, (_, i) => fromMs + i * stepMs);
 
 describe("the strip of a drill", () => {
   it("shows the longest time without a record that ended after the request, and some of the usual around it", () => {
@@ -23,4 +24,9 @@ describe("the strip of a drill", () => {
   it("has no gap where nothing came", () => expect(stripOf({ arrivalsMs: [] }).gap).toEqual({ fromMs: 0, toMs: 0 }));
 });
 
-it.each([[0.44, "0.4 ms"], [6, "6 ms"], [23.4, "23 ms"], [1_240, "1.2 s"]])("%d are %s", (ms, words) => expect(milliseconds(ms)).toBe(words));
+it.each([
+  [0.44, "0.4 ms"],
+  [6, "6 ms"],
+  [23.4, "23 ms"],
+  [1_240, "1.2 s"],
+])("%d are %s", (ms, words) => expect(milliseconds(ms)).toBe(words));

@@ -12,7 +12,11 @@ describe("a merge patch", () => {
     [{ a: "c" }, { a: ["b"] }, { a: ["b"] }],
     [{ a: { b: "c" } }, { a: { b: "d", c: null } }, { a: { b: "d" } }],
     [{ a: [{ b: "c" }] }, { a: [1] }, { a: [1] }],
-    [["a", "b"], ["c", "d"], ["c", "d"]],
+    [
+      ["a", "b"],
+      ["c", "d"],
+      ["c", "d"],
+    ],
     [{ a: "b" }, ["c"], ["c"]],
     [{ a: "foo" }, null, null],
     [{ a: "foo" }, "bar", "bar"],
@@ -36,11 +40,18 @@ describe("a series", () => {
   const rings = { stepMs: 1_000, endMs: 10_000, series: { a: [1, 2, 3], b: [4, 5, 6] } };
 
   it("moves on by one value", () => {
-    expect(appendSeries(rings, { endMs: 11_000, values: { a: 7, b: 8 } })).toEqual({ ...rings, endMs: 11_000, series: { a: [2, 3, 7], b: [5, 6, 8] } });
+    expect(appendSeries(rings, { endMs: 11_000, values: { a: 7, b: 8 } })).toEqual({
+      ...rings,
+      endMs: 11_000,
+      series: { a: [2, 3, 7], b: [5, 6, 8] },
+    });
   });
 
   it("has holes for the steps of which nothing was heard", () => {
-    expect(appendSeries(rings, { endMs: 12_000, values: { a: 7 } }).series).toEqual({ a: [3, null, 7], b: [6, null, null] });
+    expect(appendSeries(rings, { endMs: 12_000, values: { a: 7 } }).series).toEqual({
+      a: [3, null, 7],
+      b: [6, null, null],
+    });
   });
 
   it("takes the newest step's value again when it is corrected", () => {
@@ -64,7 +75,11 @@ describe("new events", () => {
   const event = (index: string) => ({ index });
 
   it("stand in front, newest first, each once, as 64-bit numbers count", () => {
-    const list = prependNew([event("9007199254740993")], [event("9007199254740993"), event("9007199254740994"), event("9007199254740995")], 10);
+    const list = prependNew(
+      [event("9007199254740993")],
+      [event("9007199254740993"), event("9007199254740994"), event("9007199254740995")],
+      10,
+    );
     expect(list.map((each) => each.index)).toEqual(["9007199254740995", "9007199254740994", "9007199254740993"]);
   });
 

@@ -7,9 +7,29 @@ import { plan } from "../src/pages/reassign/plan";
 import { band, layout } from "../src/pages/topology/layout";
 
 const brokers = (racks: Record<number, string | null>, down: number[] = []) =>
-  Object.fromEntries(Object.entries(racks).map(([id, rack]) => [id, { rack, replicas: 0, state: down.includes(Number(id)) ? ("fenced" as const) : ("up" as const) }]));
+  Object.fromEntries(
+    Object.entries(racks).map(([id, rack]) => [
+      id,
+      { rack, replicas: 0, state: down.includes(Number(id)) ? ("fenced" as const) : ("up" as const) },
+    ]),
+  );
 const topic = (...replicas: number[][]): Record<string, Partition> =>
-  Object.fromEntries(replicas.map((each, id) => [id, { leader: each[0]!, leaderEpoch: 0, replicas: each, isr: each, elr: [], startOffset: "0", endOffset: "1", sizeBytes: 100, replicaLag: {} }]));
+  Object.fromEntries(
+    replicas.map((each, id) => [
+      id,
+      {
+        leader: each[0]!,
+        leaderEpoch: 0,
+        replicas: each,
+        isr: each,
+        elr: [],
+        startOffset: "0",
+        endOffset: "1",
+        sizeBytes: 100,
+        replicaLag: {},
+      },
+    ]),
+  );
 const applied = (partitions: Record<string, Partition>, moves: ReturnType<typeof plan>) => {
   const after = Object.fromEntries(Object.entries(partitions).map(([id, each]) => [id, each.replicas]));
   for (const move of moves) after[move.partition] = move.after;
@@ -34,7 +54,10 @@ describe("a reassignment's plan", () => {
 
   it("gives a new broker its share", () => {
     const eight = topic(...Array.from({ length: 8 }, (_, id) => [1 + (id % 2), 2 - (id % 2)]));
-    const after = applied(eight, plan(eight, brokers({ 1: null, 2: null, 3: null, 4: null }), { replicas: 2, without: [] }));
+    const after = applied(
+      eight,
+      plan(eight, brokers({ 1: null, 2: null, 3: null, 4: null }), { replicas: 2, without: [] }),
+    );
     for (const id of [1, 2, 3, 4]) expect(held(after, id)).toBe(4);
   });
 
@@ -62,19 +85,36 @@ describe("a reassignment's plan", () => {
 });
 
 describe("the timeline", () => {
-  const event = (change: Partial<ClusterEvent>): ClusterEvent => ({ index: "1", timeMs: 0, type: "X", kind: "admin", subject: "x", who: null, why: null, before: null, after: null, text: "", ...change });
+  const event = (change: Partial<ClusterEvent>): ClusterEvent => ({
+    index: "1",
+    timeMs: 0,
+    type: "X",
+    kind: "admin",
+    subject: "x",
+    who: null,
+    why: null,
+    before: null,
+    after: null,
+    text: "",
+    ...change,
+  });
 
   it("puts an event onto the lane of the node that it is about, gained by it, or lost by it", () => {
     expect(laneOf(event({ kind: "node", subject: "broker 3" }))).toBe("Broker 3");
     expect(laneOf(event({ kind: "election", subject: "orders-0", after: { leader: 2 } }))).toBe("Broker 2");
     expect(laneOf(event({ kind: "election", subject: "orders-0", after: { leader: -1 } }))).toBe("Partitions");
     expect(laneOf(event({ kind: "isr", before: { isr: [1, 2, 3] }, after: { isr: [1, 3] } }))).toBe("Broker 2");
-    expect(laneOf(event({ kind: "group", subject: "__consumer_offsets-0", after: { coordinator: 101 } }))).toBe("Gateway 101");
+    expect(laneOf(event({ kind: "group", subject: "__consumer_offsets-0", after: { coordinator: 101 } }))).toBe(
+      "Gateway 101",
+    );
     expect(laneOf(event({ kind: "config", subject: "orders" }))).toBe("Settings");
   });
 
   it("tells of two states only what differs", () => {
-    const [before, after] = difference({ leader: 1, leaderEpoch: 3, isr: [1, 2] }, { leader: 1, leaderEpoch: 4, isr: [1] });
+    const [before, after] = difference(
+      { leader: 1, leaderEpoch: 3, isr: [1, 2] },
+      { leader: 1, leaderEpoch: 4, isr: [1] },
+    );
     expect([inWords(before), inWords(after)]).toEqual(["leaderEpoch 3; isr 1, 2", "leaderEpoch 4; isr 1"]);
     expect(inWords(difference(null, { partitions: 3 })[1])).toBe("partitions 3");
   });
@@ -87,7 +127,10 @@ describe("the timeline", () => {
   });
 
   it("has lanes in the order of nodes, quiet ones too", () => {
-    const names = lanes([event({ kind: "topic" }), event({ kind: "node", subject: "broker 10" })], ["Broker 2", "Controller 1"]).map((lane) => lane.name);
+    const names = lanes(
+      [event({ kind: "topic" }), event({ kind: "node", subject: "broker 10" })],
+      ["Broker 2", "Controller 1"],
+    ).map((lane) => lane.name);
     expect(names).toEqual(["Controller 1", "Broker 2", "Broker 10", "Topics"]);
   });
 
@@ -98,15 +141,27 @@ describe("the timeline", () => {
   });
 
   it("shows an event once that the live head and the older page both have", () => {
-    expect(joined([event({ index: "3" }), event({ index: "2" })], [event({ index: "2" }), event({ index: "1" })]).map((each) => each.index)).toEqual(["3", "2", "1"]);
+    expect(
+      joined([event({ index: "3" }), event({ index: "2" })], [event({ index: "2" }), event({ index: "1" })]).map(
+        (each) => each.index,
+      ),
+    ).toEqual(["3", "2", "1"]);
   });
 });
 
 describe("the topology", () => {
   it("keeps brokers of a rack together, and every box within the picture", () => {
     const broker = (rack: string | null) => ({ rack, state: "up" }) as never;
-    const { racks, height, gateways } = layout({ brokers: { 1: broker("a"), 2: broker("b"), 3: broker("a"), 4: broker(null) }, gateways: { 101: {} as never }, controllers: {} });
-    expect(racks.map((rack) => [rack.id, rack.brokers.map((box) => box.id)])).toEqual([["a", ["1", "3"]], ["b", ["2"]], ["no rack", ["4"]]]);
+    const { racks, height, gateways } = layout({
+      brokers: { 1: broker("a"), 2: broker("b"), 3: broker("a"), 4: broker(null) },
+      gateways: { 101: {} as never },
+      controllers: {},
+    });
+    expect(racks.map((rack) => [rack.id, rack.brokers.map((box) => box.id)])).toEqual([
+      ["a", ["1", "3"]],
+      ["b", ["2"]],
+      ["no rack", ["4"]],
+    ]);
     for (const box of [...racks, ...gateways]) expect(box.y >= 0 && box.y + box.height <= height).toBe(true);
   });
 

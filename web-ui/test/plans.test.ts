@@ -26,7 +26,14 @@ describe("a dry run", () => {
 
 describe("a partial failure", () => {
   it("is an error that names the failed partitions", async () => {
-    gateway(207, { data: [{ topic_name: "t", partition_id: 0, error_code: 200, message: null }, { topic_name: "t", partition_id: 1, error_code: 409, message: "not in sync" }] });
-    await expect(carryOut(electPreferred("c1"))).rejects.toMatchObject({ problem: { title: "1 of 2 changes failed; the others were applied", detail: "t-1: not in sync" } });
+    gateway(207, {
+      data: [
+        { topic_name: "t", partition_id: 0, error_code: 200, message: null },
+        { topic_name: "t", partition_id: 1, error_code: 409, message: "not in sync" },
+      ],
+    });
+    await expect(carryOut(electPreferred("c1"))).rejects.toMatchObject({
+      problem: { title: "1 of 2 changes failed; the others were applied", detail: "t-1: not in sync" },
+    });
   });
 });

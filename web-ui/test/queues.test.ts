@@ -3,14 +3,37 @@ import { asCurl } from "../src/api/admin";
 import { type Queue, redrive } from "../src/api/queues";
 import { redriveSummary, stateOf } from "../src/pages/queues/queueState";
 
-const empty: Queue = { topic: "jobs", group: "a/b c", paused: false, has_dead_letter_topic: false, problem: null, ready: 0, in_flight: 0, delayed: 0, blocked: 0, dead_lettering: 0, dead_lettered: 3, discarded: 0, lost_offsets: 0, oldest_age_ms: null };
+const empty: Queue = {
+  topic: "jobs",
+  group: "a/b c",
+  paused: false,
+  has_dead_letter_topic: false,
+  problem: null,
+  ready: 0,
+  in_flight: 0,
+  delayed: 0,
+  blocked: 0,
+  dead_lettering: 0,
+  dead_lettered: 3,
+  discarded: 0,
+  lost_offsets: 0,
+  oldest_age_ms: null,
+};
 
 test("a queue is empty only if all its counts are known and zero", () => {
-  expect([empty, { ...empty, ready: null }, { ...empty, delayed: 1 }, { ...empty, paused: true }].map((each) => stateOf(each).words)).toEqual(["empty", "unknown", "active", "paused"]);
+  expect(
+    [empty, { ...empty, ready: null }, { ...empty, delayed: 1 }, { ...empty, paused: true }].map(
+      (each) => stateOf(each).words,
+    ),
+  ).toEqual(["empty", "unknown", "active", "paused"]);
 });
 
 test("a queue warns while it has a problem, or has discarded records and would do so again", () => {
-  const queues = [{ ...empty, problem: "no topic" }, { ...empty, discarded: 1 }, { ...empty, discarded: 1, has_dead_letter_topic: true }];
+  const queues = [
+    { ...empty, problem: "no topic" },
+    { ...empty, discarded: 1 },
+    { ...empty, discarded: 1, has_dead_letter_topic: true },
+  ];
   expect(queues.map((each) => stateOf(each).words)).toEqual(["problem", "discards", "empty"]);
 });
 
@@ -19,7 +42,20 @@ test("a group name stays one path segment", () => {
 });
 
 test("a redrive reports the records that it could not queue", () => {
-  expect(redriveSummary({ examined: 0, redriven: 0, deleted: 0, postponed: 0, remaining: 0, deleted_records: [] })).toBe("There are no dead letters to redrive.");
-  expect(redriveSummary({ examined: 0, redriven: 0, deleted: 0, postponed: 0, remaining: 50, deleted_records: [] })).toContain("at most 50");
-  expect(redriveSummary({ examined: 6, redriven: 1, deleted: 2, postponed: 3, remaining: null, deleted_records: [{ partition: 0, offset: 7 }] })).toMatch(/queued 1 record again.*No longer in the topic: 2.*0@7.*Postponed: 3.*unknown/);
+  expect(
+    redriveSummary({ examined: 0, redriven: 0, deleted: 0, postponed: 0, remaining: 0, deleted_records: [] }),
+  ).toBe("There are no dead letters to redrive.");
+  expect(
+    redriveSummary({ examined: 0, redriven: 0, deleted: 0, postponed: 0, remaining: 50, deleted_records: [] }),
+  ).toContain("at most 50");
+  expect(
+    redriveSummary({
+      examined: 6,
+      redriven: 1,
+      deleted: 2,
+      postponed: 3,
+      remaining: null,
+      deleted_records: [{ partition: 0, offset: 7 }],
+    }),
+  ).toMatch(/queued 1 record again.*No longer in the topic: 2.*0@7.*Postponed: 3.*unknown/);
 });

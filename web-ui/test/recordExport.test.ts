@@ -9,7 +9,8 @@ import { endsOf } from "../src/pages/topic/RecordList";
 
 const reader: RecordReader = { key: ({ key }) => read(key, PLAIN.auto), value: ({ value }) => read(value, PLAIN.auto) };
 
-const record = (partition: number, offset: number, change: Record<string, unknown> = {}): StoredRecord => stored({ partition, offset, value: offset, ...change });
+const record = (partition: number, offset: number, change: Record<string, unknown> = {}): StoredRecord =>
+  stored({ partition, offset, value: offset, ...change });
 
 /** A fake topic, paged partition by partition as the server does, which grows by one record with each request. */
 function growing(lengths: number[], limit: number) {
@@ -35,7 +36,15 @@ describe("an export", () => {
     const { ask, asked } = growing([5, 3, 0], 2);
     const read: string[] = [];
     let share = 0;
-    for await (const portion of readOn(ask, "earliest", new Map([[0, 5n], [1, 3n], [2, 0n]]))) {
+    for await (const portion of readOn(
+      ask,
+      "earliest",
+      new Map([
+        [0, 5n],
+        [1, 3n],
+        [2, 0n],
+      ]),
+    )) {
       read.push(...portion.records.map((each) => `${each.partition}@${each.offset}`));
       expect(portion.share).toBeGreaterThanOrEqual(share);
       share = portion.share;
@@ -55,25 +64,57 @@ describe("an export", () => {
   it("takes a range as complete unless a partition stops at its stable end", async () => {
     const page = () => Promise.resolve({ records: [], next: "t:0=3,1=3" });
     const unread = [];
-    for await (const portion of readOn(page, "earliest", new Map([[0, 5n], [1, 5n]]), () => Promise.resolve("t:0=5,1=3"))) unread.push(portion.unread);
+    for await (const portion of readOn(
+      page,
+      "earliest",
+      new Map([
+        [0, 5n],
+        [1, 5n],
+      ]),
+      () => Promise.resolve("t:0=5,1=3"),
+    ))
+      unread.push(portion.unread);
     expect(unread).toEqual([undefined, { partitions: [1], offsets: 2 }]);
   });
 
   it("goes on behind a page of which a filter left nothing", async () => {
-    const pages = [{ records: [], next: "t:0=3" }, { records: [record(0, 4)], next: "t:0=5" }];
+    const pages = [
+      { records: [], next: "t:0=3" },
+      { records: [record(0, 4)], next: "t:0=5" },
+    ];
     const read = [];
-    for await (const portion of readOn(() => Promise.resolve(pages.shift()!), "earliest", new Map([[0, 5n]]))) read.push(...portion.records);
+    for await (const portion of readOn(() => Promise.resolve(pages.shift()!), "earliest", new Map([[0, 5n]])))
+      read.push(...portion.records);
     expect(read).toHaveLength(1);
   });
 });
 
 describe("what is left", () => {
   it("is told by partition, and does not know of those that are not read", () => {
-    expect(leftOf("a.b:0=43,1=17", new Map([[0, 50n], [1, 17n], [2, 9n]]))).toEqual({ partitions: [0], offsets: 7 });
+    expect(
+      leftOf(
+        "a.b:0=43,1=17",
+        new Map([
+          [0, 50n],
+          [1, 17n],
+          [2, 9n],
+        ]),
+      ),
+    ).toEqual({ partitions: [0], offsets: 7 });
   });
 
   it("is of one partition where one is chosen, and of none whose leader does not say", () => {
-    const partition = { leader: 1, leaderEpoch: 0, replicas: [1], isr: [1], elr: [], startOffset: "0", endOffset: "9", sizeBytes: 0, replicaLag: {} };
+    const partition = {
+      leader: 1,
+      leaderEpoch: 0,
+      replicas: [1],
+      isr: [1],
+      elr: [],
+      startOffset: "0",
+      endOffset: "9",
+      sizeBytes: 0,
+      replicaLag: {},
+    };
     expect([...endsOf({ 0: partition, 1: partition }, 1)]).toEqual([[1, 9n]]);
     expect([...endsOf({ 0: partition, 1: { ...partition, endOffset: null } }, undefined)]).toEqual([[0, 9n]]);
   });
@@ -87,26 +128,55 @@ describe("a file", () => {
   });
 
   it("is CSV that a spreadsheet reads: quotes doubled, nothing for what is missing", () => {
-    const text = fileHead("csv") + fileLines("csv", [record(0, 1, { key: 'say "hi", twice', value: { a: 1 }, headers: { trace: "7f" } }), record(0, 2, { key: "", value: "two\nlines" })], reader);
+    const text =
+      fileHead("csv") +
+      fileLines(
+        "csv",
+        [
+          record(0, 1, { key: 'say "hi", twice', value: { a: 1 }, headers: { trace: "7f" } }),
+          record(0, 2, { key: "", value: "two\nlines" }),
+        ],
+        reader,
+      );
     expect(text).toBe(
       'partition,offset,timestamp,key,value,headers\r\n0,1,2026-11-21T09:00:00Z,"say ""hi"", twice","{""a"":1}","{""trace"":""7f""}"\r\n0,2,2026-11-21T09:00:00Z,"","two\nlines",{}\r\n',
     );
   });
 
-  it("has no CSV cell that a spreadsheet evaluates", () => expect(["=1+1", "@a", "-x", "-1.5"].map(csvField)).toEqual(["'=1+1", "'@a", "'-x", "-1.5"]));
+  it("has no CSV cell that a spreadsheet evaluates", () =>
+    expect(["=1+1", "@a", "-x", "-1.5"].map(csvField)).toEqual(["'=1+1", "'@a", "'-x", "-1.5"]));
 
-  it("has no timestamp for a record without one", () => expect(JSON.parse(fileLines("jsonl", [record(0, 1, { timestamp: "1969-12-31T23:59:59.999Z" })], reader)).timestamp).toBeNull());
+  it("has no timestamp for a record without one", () =>
+    expect(
+      JSON.parse(fileLines("jsonl", [record(0, 1, { timestamp: "1969-12-31T23:59:59.999Z" })], reader)).timestamp,
+    ).toBeNull());
 
   it("is one record a line as JSON", () => {
-    expect(fileLines("jsonl", [record(0, 1), record(0, 2)], reader).trimEnd().split("\n").map((line) => JSON.parse(line).offset)).toEqual([1, 2]);
+    expect(
+      fileLines("jsonl", [record(0, 1), record(0, 2)], reader)
+        .trimEnd()
+        .split("\n")
+        .map((line) => JSON.parse(line).offset),
+    ).toEqual([1, 2]);
   });
 
   it("has JSON from which the same bytes are produced again", () => {
-    const json = (bytes: string | Uint8Array) => jsonOfStored({ base64: Buffer.from(bytes as string).toString("base64") });
+    const json = (bytes: string | Uint8Array) =>
+      jsonOfStored({ base64: Buffer.from(bytes as string).toString("base64") });
     expect(JSON.parse(json('{"id": 7}'))).toBe('{"id": 7}');
-    expect([json('{"id":9007199254740993}'), json("1.10"), json("hello")]).toEqual(['{"id":9007199254740993}', "1.10", '"hello"']);
+    expect([json('{"id":9007199254740993}'), json("1.10"), json("hello")]).toEqual([
+      '{"id":9007199254740993}',
+      "1.10",
+      '"hello"',
+    ]);
     // Each of these would become a different value if it were written verbatim.
-    expect([json("null"), json('"quoted"'), json('{"base64":"AA=="}'), json("7\n"), json(Uint8Array.of(255))]).toEqual(['"null"', '"\\"quoted\\""', '"{\\"base64\\":\\"AA==\\"}"', '"7\\n"', '{"base64":"/w=="}']);
+    expect([json("null"), json('"quoted"'), json('{"base64":"AA=="}'), json("7\n"), json(Uint8Array.of(255))]).toEqual([
+      '"null"',
+      '"\\"quoted\\""',
+      '"{\\"base64\\":\\"AA==\\"}"',
+      '"7\\n"',
+      '{"base64":"/w=="}',
+    ]);
     expect(jsonOfStored(null)).toBe("null");
   });
 });

@@ -5,7 +5,9 @@ import { pageName } from "../src/app/Shell";
 
 describe("an address", () => {
   it("says what was chosen in plain words, and only that", () => {
-    expect(stringifySearch({ from: "-50", live: true, partition: 3, q: undefined })).toBe("?from=-50&live=true&partition=3");
+    expect(stringifySearch({ from: "-50", live: true, partition: 3, q: undefined })).toBe(
+      "?from=-50&live=true&partition=3",
+    );
     expect(stringifySearch({})).toBe("");
   });
 
@@ -15,12 +17,24 @@ describe("an address", () => {
   });
 
   it("is checked before a page sees it", () => {
-    const validate = router.routesByPath["/topics"].options.validateSearch as (search: Record<string, unknown>) => unknown;
-    expect(validate({ q: "a", sort: "size", order: "sideways", internal: "true", other: 1 })).toEqual({ q: "a", sort: "size", internal: true });
+    const validate = router.routesByPath["/topics"].options.validateSearch as (
+      search: Record<string, unknown>,
+    ) => unknown;
+    expect(validate({ q: "a", sort: "size", order: "sideways", internal: "true", other: 1 })).toEqual({
+      q: "a",
+      sort: "size",
+      internal: true,
+    });
   });
 
   it("gives a browser's tab its name", () => {
-    expect([pageName("/"), pageName("/topics"), pageName("/topics/a%2Fb/records"), pageName("/brokers/3"), pageName("/follow")]).toEqual(["Overview", "Topics", "a/b", "Broker 3", "Trace a record"]);
+    expect([
+      pageName("/"),
+      pageName("/topics"),
+      pageName("/topics/a%2Fb/records"),
+      pageName("/brokers/3"),
+      pageName("/follow"),
+    ]).toEqual(["Overview", "Topics", "a/b", "Broker 3", "Trace a record"]);
   });
 });
 

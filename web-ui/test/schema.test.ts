@@ -6,7 +6,8 @@ import { draftIn } from "../src/schema/file";
 import { readReferences, writeReferences } from "../src/schema/references";
 
 const avro = (...fields: unknown[]) => JSON.stringify({ type: "record", name: "Order", fields });
-const words = (language: "AVRO" | "JSON" | "PROTOBUF", text: string) => fieldsOf(language, text)?.map(({ path, type, presence }) => `${path}: ${type}${presence && `, ${presence}`}`);
+const words = (language: "AVRO" | "JSON" | "PROTOBUF", text: string) =>
+  fieldsOf(language, text)?.map(({ path, type, presence }) => `${path}: ${type}${presence && `, ${presence}`}`);
 
 describe("the fields of a schema", () => {
   it("are said in words for Avro", () => {
@@ -18,7 +19,10 @@ describe("the fields of a schema", () => {
           { name: "id", type: "long" },
           { name: "at", type: ["null", { type: "long", logicalType: "timestamp-millis" }], default: null },
           { name: "homes", type: { type: "array", items: address } },
-          { name: "prices", type: { type: "map", values: ["null", { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 }] } },
+          {
+            name: "prices",
+            type: { type: "map", values: ["null", { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 }] },
+          },
           { name: "state", type: { type: "enum", name: "State", symbols: ["OPEN", "PAID"] }, default: "OPEN" },
         ),
       ),
@@ -39,27 +43,52 @@ describe("the fields of a schema", () => {
       type: "object",
       additionalProperties: false,
       required: ["id"],
-      properties: { id: { type: "integer", minimum: 1 }, size: { enum: ["S", "L"] }, labels: { type: "object", additionalProperties: { type: "string" } }, parent: { $ref: "#/definitions/Node" } },
+      properties: {
+        id: { type: "integer", minimum: 1 },
+        size: { enum: ["S", "L"] },
+        labels: { type: "object", additionalProperties: { type: "string" } },
+        parent: { $ref: "#/definitions/Node" },
+      },
       definitions: { Node: { type: ["object", "null"], properties: { parent: { $ref: "#/definitions/Node" } } } },
     };
     const found = words("JSON", JSON.stringify(schema));
-    expect(found?.slice(0, 6)).toEqual([": closed object", "id: integer, minimum 1, required", 'size: "S" or "L", optional', "labels: map of string, optional", "parent: Node (object or null), optional", "parent.parent: Node (object or null), optional"]);
+    expect(found?.slice(0, 6)).toEqual([
+      ": closed object",
+      "id: integer, minimum 1, required",
+      'size: "S" or "L", optional',
+      "labels: map of string, optional",
+      "parent: Node (object or null), optional",
+      "parent.parent: Node (object or null), optional",
+    ]);
     expect(found).toHaveLength(6);
   });
 
   it("are limited when references multiply", () => {
     const next = (level: number) => ({ $ref: `#/definitions/T${level}` });
-    const definitions = Object.fromEntries(Array.from({ length: 40 }, (_, level) => [`T${level}`, { properties: { a: next(level + 1), b: next(level + 1) } }]));
+    const definitions = Object.fromEntries(
+      Array.from({ length: 40 }, (_, level) => [
+        `T${level}`,
+        { properties: { a: next(level + 1), b: next(level + 1) } },
+      ]),
+    );
     expect(words("JSON", JSON.stringify({ ...next(0), definitions }))).toHaveLength(FIELDS_MAX);
   });
 
   it("have exact 64-bit defaults and limits", () => {
-    expect(words("AVRO", '{"type":"record","name":"R","fields":[{"name":"n","type":"long","default":9223372036854775807}]}')?.[1]).toBe("n: long, default 9223372036854775807");
-    expect(words("JSON", '{"type":"integer","maximum":9223372036854775807}')).toEqual([": integer, maximum 9223372036854775807"]);
+    expect(
+      words(
+        "AVRO",
+        '{"type":"record","name":"R","fields":[{"name":"n","type":"long","default":9223372036854775807}]}',
+      )?.[1],
+    ).toBe("n: long, default 9223372036854775807");
+    expect(words("JSON", '{"type":"integer","maximum":9223372036854775807}')).toEqual([
+      ": integer, maximum 9223372036854775807",
+    ]);
   });
 
   it("have numbers in Protobuf", () => {
-    const file = 'syntax = "proto3"; // message No { int32 x = 1; }\nmessage Order {\n  int64 id = 1;\n  repeated Item items = 2 [deprecated = true];\n  oneof paid { string card = 3; }\n  message Item { map<string, int32> count = 1; }\n}\nenum State { OPEN = 0; }';
+    const file =
+      'syntax = "proto3"; // message No { int32 x = 1; }\nmessage Order {\n  int64 id = 1;\n  repeated Item items = 2 [deprecated = true];\n  oneof paid { string card = 3; }\n  message Item { map<string, int32> count = 1; }\n}\nenum State { OPEN = 0; }';
     expect(words("PROTOBUF", file)).toEqual([
       "Order: message",
       "Order.id: int64, number 1",
@@ -84,7 +113,11 @@ describe("the difference of two schemas", () => {
     expect(
       between(
         avro({ name: "id", type: "int" }, { name: "note", type: "string" }, { name: "same", type: "string" }),
-        avro({ name: "id", type: "long", default: 0 }, { name: "same", type: "string" }, { name: "total", type: "double", default: 0 }),
+        avro(
+          { name: "id", type: "long", default: 0 },
+          { name: "same", type: "string" },
+          { name: "total", type: "double", default: 0 },
+        ),
       ),
     ).toEqual([
       { kind: "added", path: "total", words: ["double, default 0"] },
@@ -95,12 +128,23 @@ describe("the difference of two schemas", () => {
 
   it("names what is new as a whole once", () => {
     const home = { name: "home", type: { type: "record", name: "Home", fields: [{ name: "city", type: "string" }] } };
-    expect(between(avro({ name: "homes", type: "int" }), avro({ name: "homes", type: "int" }, home)).map(({ path }) => path)).toEqual(["home"]);
+    expect(
+      between(avro({ name: "homes", type: "int" }), avro({ name: "homes", type: "int" }, home)).map(({ path }) => path),
+    ).toEqual(["home"]);
   });
 
   it("is shown with the lines around it", () => {
     const text = (changed: string) => [..."abcdefgh", changed, ..."ij"].join("\n");
-    expect(lineDifferences(text("x"), text("y")).map(({ sign, text: line }) => sign + line)).toEqual(["…", " f", " g", " h", "−x", "+y", " i", " j"]);
+    expect(lineDifferences(text("x"), text("y")).map(({ sign, text: line }) => sign + line)).toEqual([
+      "…",
+      " f",
+      " g",
+      " h",
+      "−x",
+      "+y",
+      " i",
+      " j",
+    ]);
     expect(lineDifferences("a", "a\n")).toEqual([{ sign: "…", text: "" }]);
   });
 
@@ -138,6 +182,10 @@ describe("a file with a schema", () => {
 
   it("may be a request as it is kept for curl", () => {
     const references = [{ name: "A", subject: "a", version: 1 }];
-    expect(draftIn("a.json", JSON.stringify({ schema: '"int"', references }))).toEqual({ schema: '"int"', schemaType: "AVRO", references });
+    expect(draftIn("a.json", JSON.stringify({ schema: '"int"', references }))).toEqual({
+      schema: '"int"',
+      schemaType: "AVRO",
+      references,
+    });
   });
 });

@@ -6,7 +6,15 @@ import { asStored, piecesOf, preview } from "../src/decode/layout";
 import { bytesOf, PLAIN, read } from "../src/decode/reading";
 
 /** JSON.parse followed by JSON.stringify changes each of these. */
-const FRAGILE = ["9007199254740993", "1.10", "1e400", "-0", '{"b":1,"2":0,"1":0,"b":2}', '{"__proto__":{"a":1}}', '["\\u00e9\\/",0.30000000000000004]'];
+const FRAGILE = [
+  "9007199254740993",
+  "1.10",
+  "1e400",
+  "-0",
+  '{"b":1,"2":0,"1":0,"b":2}',
+  '{"__proto__":{"a":1}}',
+  '["\\u00e9\\/",0.30000000000000004]',
+];
 
 describe("what users stored", () => {
   it.each(FRAGILE)("is shown and copied as it came: %s", (json) => {
@@ -16,7 +24,13 @@ describe("what users stored", () => {
     const record = records![0]!;
     const value = read(record.value, PLAIN.auto);
     expect([next, record.offset]).toEqual(["t:0=8", 7]);
-    expect([preview(value), asStored(value), textOf(bytesOf(record.key)!), inOneLine([...piecesOf(value)].join("")), record.headers.json]).toEqual([json, json, json, json, `{"h":${json}}`]);
+    expect([
+      preview(value),
+      asStored(value),
+      textOf(bytesOf(record.key)!),
+      inOneLine([...piecesOf(value)].join("")),
+      record.headers.json,
+    ]).toEqual([json, json, json, json, `{"h":${json}}`]);
   });
 
   it("is text where it is text, and nothing where it is nothing", () => {
@@ -25,18 +39,26 @@ describe("what users stored", () => {
 });
 
 describe("JSON in its source", () => {
-  it.each(["{}", "[]", '{"a":[],"b":{},"c":[1,{"d":"x, {y}: \\"z\\""}],"e":null}', '"text"', "12"])("is laid out as JSON.stringify does it: %s", (json) => {
-    expect(indented(json)).toBe(JSON.stringify(JSON.parse(json), null, 2));
-    expect(inOneLine(indented(json))).toBe(json);
-  });
+  it.each(["{}", "[]", '{"a":[],"b":{},"c":[1,{"d":"x, {y}: \\"z\\""}],"e":null}', '"text"', "12"])(
+    "is laid out as JSON.stringify does it: %s",
+    (json) => {
+      expect(indented(json)).toBe(JSON.stringify(JSON.parse(json), null, 2));
+      expect(inOneLine(indented(json))).toBe(json);
+    },
+  );
 
   it("is cut into its parts, however it is spaced", () => {
     expect(elementsOf(' [ 1 , [2, 3] ,{"a":"]"} ] ')).toEqual(["1", "[2, 3]", '{"a":"]"}']);
-    expect(membersOf('{ "a" : 1 , "a":{ "b" : 2 }, "\\"" : "}" }')).toEqual([["a", "1"], ["a", '{ "b" : 2 }'], ['"', '"}"']]);
+    expect(membersOf('{ "a" : 1 , "a":{ "b" : 2 }, "\\"" : "}" }')).toEqual([
+      ["a", "1"],
+      ["a", '{ "b" : 2 }'],
+      ['"', '"}"'],
+    ]);
     expect([elementsOf("[]"), membersOf("{ }")]).toEqual([[], []]);
   });
 
   it("is refused where it has no end", () => {
-    for (const cut of ['{"a":"b', '{"a":[1,', "[1", "{"]) expect(() => inOneLine(JSON.stringify(membersOf(cut)))).toThrow();
+    for (const cut of ['{"a":"b', '{"a":[1,', "[1", "{"])
+      expect(() => inOneLine(JSON.stringify(membersOf(cut)))).toThrow();
   });
 });

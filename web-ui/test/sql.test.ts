@@ -20,7 +20,13 @@ const ANSWER: SqlAnswer = {
 
 describe("a statement", () => {
   it("has a topic's name in quotes where SQL needs them", () => {
-    expect(["orders", "page-views.v1", "order", "7th", 'a"b'].map(tableName)).toEqual(["orders", '"page-views.v1"', '"order"', '"7th"', '"a""b"']);
+    expect(["orders", "page-views.v1", "order", "7th", 'a"b'].map(tableName)).toEqual([
+      "orders",
+      '"page-views.v1"',
+      '"order"',
+      '"7th"',
+      '"a""b"',
+    ]);
   });
 
   it("takes the name of a topic at the cursor, with blanks around it", () => {
@@ -67,6 +73,8 @@ describe("an answer", () => {
 
   it("is a drawing when a plan was asked for", () => {
     expect(planOf(ANSWER)).toBeNull();
-    expect(planOf({ ...ANSWER, columns: [{ name: "explain_value", type: "VARCHAR", numeric: false }], rows: [["a\nb"]] })).toBe("a\nb");
+    expect(
+      planOf({ ...ANSWER, columns: [{ name: "explain_value", type: "VARCHAR", numeric: false }], rows: [["a\nb"]] }),
+    ).toBe("a\nb");
   });
 });

@@ -19,9 +19,15 @@ describe("a key of a compacted topic", () => {
     const record = stored({ partition: 2, offset: 7 });
     const topic = { name: "t", id: "a1" };
     const key = { segment: "a b" };
-    expect(asCurl(writeKey(topic, key, "it's", record), "http://h")).toBe(`curl -X PUT -H 'If-Match: "2-7-a1"' --data-binary 'it'\\''s' http://h/topics/t/table/a%20b`);
-    expect(asCurl(writeKey(topic, key, "1", null), "http://h")).toBe("curl -X PUT -H 'If-None-Match: *' --data-binary 1 http://h/topics/t/table/a%20b");
-    expect(asCurl(deleteKey(topic, key, record), "http://h")).toBe(`curl -X DELETE -H 'If-Match: "2-7-a1"' http://h/topics/t/table/a%20b`);
+    expect(asCurl(writeKey(topic, key, "it's", record), "http://h")).toBe(
+      `curl -X PUT -H 'If-Match: "2-7-a1"' --data-binary 'it'\\''s' http://h/topics/t/table/a%20b`,
+    );
+    expect(asCurl(writeKey(topic, key, "1", null), "http://h")).toBe(
+      "curl -X PUT -H 'If-None-Match: *' --data-binary 1 http://h/topics/t/table/a%20b",
+    );
+    expect(asCurl(deleteKey(topic, key, record), "http://h")).toBe(
+      `curl -X DELETE -H 'If-Match: "2-7-a1"' http://h/topics/t/table/a%20b`,
+    );
   });
 
   it("can be added as a number", () => {
@@ -41,6 +47,8 @@ describe("a key of a compacted topic", () => {
   });
 
   it("is found by its beginning", () => {
-    expect(tablePath("t", { prefix: "a b", from: "t:0=4", limit: 5 })).toBe("/topics/t/table?limit=5&key_format=base64&value=base64&decoded=1&prefix=a+b&from=t%3A0%3D4");
+    expect(tablePath("t", { prefix: "a b", from: "t:0=4", limit: 5 })).toBe(
+      "/topics/t/table?limit=5&key_format=base64&value=base64&decoded=1&prefix=a+b&from=t%3A0%3D4",
+    );
   });
 });

@@ -16,7 +16,18 @@ describe("a table that is drawn again", () => {
     const rows = [{ name: "a" }, { name: "b" }];
     const root = createRoot(document.body.appendChild(document.createElement("div")));
     const draw = (shown: Row[], marked: Row | null, onRow: (row: Row) => void) =>
-      act(() => root.render(<Table label="Some" columns={columns} count={shown.length} rowAt={(index) => shown[index]} isMarked={(row) => row === marked} onRow={onRow} />));
+      act(() =>
+        root.render(
+          <Table
+            label="Some"
+            columns={columns}
+            count={shown.length}
+            rowAt={(index) => shown[index]}
+            isMarked={(row) => row === marked}
+            onRow={onRow}
+          />,
+        ),
+      );
     const [first, second] = [vi.fn(), vi.fn()];
 
     draw(rows, null, first);

@@ -11,7 +11,16 @@ import { heat, replicaRole, replicaWords, worstFollower, worstLagSeconds } from 
 import type { BrokerNode, GroupPartition, Partition } from "../src/api/types";
 
 const partition = (change: Partial<Partition> = {}): Partition => ({
-  leader: 1, leaderEpoch: 0, replicas: [1, 2, 3], isr: [1, 2, 3], elr: [], startOffset: "0", endOffset: "10", sizeBytes: 0, replicaLag: {}, ...change,
+  leader: 1,
+  leaderEpoch: 0,
+  replicas: [1, 2, 3],
+  isr: [1, 2, 3],
+  elr: [],
+  startOffset: "0",
+  endOffset: "10",
+  sizeBytes: 0,
+  replicaLag: {},
+  ...change,
 });
 
 describe("the head of a table", () => {
@@ -39,7 +48,12 @@ describe("partitions", () => {
 
   it("are ordered by how many records they hold, however many, and by number where that is equal", () => {
     const rows = sortedPartitions(
-      { 0: partition({ endOffset: "9007199254740992" }), 1: partition({ endOffset: "9007199254740993" }), 2: partition({ endOffset: "9007199254740992" }), 3: partition({ endOffset: null }) },
+      {
+        0: partition({ endOffset: "9007199254740992" }),
+        1: partition({ endOffset: "9007199254740993" }),
+        2: partition({ endOffset: "9007199254740992" }),
+        3: partition({ endOffset: null }),
+      },
       { key: "records", order: "desc" },
     );
     expect(rows.map((row) => row.id)).toEqual([1, 0, 2, 3]);
@@ -52,7 +66,10 @@ describe("partitions", () => {
 
   it("call only a replica in sync that has everything", () => {
     const some = partition({ replicaLag: { 2: { records: "194", seconds: 4 }, 3: { records: "0", seconds: 0 } } });
-    expect([2, 3].map((broker) => `${replicaRole(some, broker)}: ${replicaWords(some, broker)}`)).toEqual(["late: replicating, 194 records behind", "isr: in sync"]);
+    expect([2, 3].map((broker) => `${replicaRole(some, broker)}: ${replicaWords(some, broker)}`)).toEqual([
+      "late: replicating, 194 records behind",
+      "isr: in sync",
+    ]);
     expect(replicaWords(partition({ isr: [1, 3] }), 2)).toBe("out of sync, lag not measured");
   });
 
@@ -63,18 +80,33 @@ describe("partitions", () => {
   });
 
   it("glow by their slowest follower", () => {
-    const behind = (seconds: number | null) => partition({ replicaLag: { 2: { records: "5", seconds }, 3: { records: "0", seconds: 0 } } });
-    expect([behind(0.2), behind(1), behind(7), partition({ isr: [1, 2] }), partition({ leader: null })].map(heat)).toEqual([0, 1, 2, 3, 4]);
+    const behind = (seconds: number | null) =>
+      partition({ replicaLag: { 2: { records: "5", seconds }, 3: { records: "0", seconds: 0 } } });
+    expect(
+      [behind(0.2), behind(1), behind(7), partition({ isr: [1, 2] }), partition({ leader: null })].map(heat),
+    ).toEqual([0, 1, 2, 3, 4]);
     expect(worstLagSeconds(behind(7))).toBe(7);
     expect(worstLagSeconds(partition())).toBeNull();
   });
 });
 
 describe("a group's partitions", () => {
-  const at = (topic: string, number: number, records: string | null): GroupPartition => ({ topic, partition: number, committed: null, start: "0", end: "9", records, seconds: null, member: null });
+  const at = (topic: string, number: number, records: string | null): GroupPartition => ({
+    topic,
+    partition: number,
+    committed: null,
+    start: "0",
+    end: "9",
+    records,
+    seconds: null,
+    member: null,
+  });
 
   it("show the furthest behind first, and topics in order where nothing differs", () => {
-    const rows = sortedPositions([at("b", 0, "5"), at("a", 10, "5"), at("a", 2, "5"), at("c", 0, "70"), at("d", 0, null)], { key: "records", order: "desc" });
+    const rows = sortedPositions(
+      [at("b", 0, "5"), at("a", 10, "5"), at("a", 2, "5"), at("c", 0, "70"), at("d", 0, null)],
+      { key: "records", order: "desc" },
+    );
     expect(rows.map((row) => `${row.topic}${row.partition}`)).toEqual(["c0", "a2", "a10", "b0", "d0"]);
   });
 });
@@ -88,7 +120,8 @@ describe("brokers", () => {
 });
 
 describe("a trend", () => {
-  const line = (from: number, to: number) => Array.from({ length: 300 }, (_, index) => from + ((to - from) * index) / 299);
+  const line = (from: number, to: number) =>
+    Array.from({ length: 300 }, (_, index) => from + ((to - from) * index) / 299);
 
   it("says in words whether a group catches up", () => {
     expect(trend(line(100, 10), 1_000)).toBe("decreasing ↓");
@@ -131,8 +164,13 @@ describe("the axis of a quiet chart", () => {
 
 describe("listeners that are open to the network", () => {
   it("are named in short, each node once", () => {
-    expect(inShort(["controller 1 at 10.0.0.1:9093", "gateway 7: HTTP at 0.0.0.0:80", "gateway 7: KAFKA at 0.0.0.0:92", "gateway 8: HTTP at [::]:80"])).toBe(
-      "controller 1 at 10.0.0.1:9093; gateway 7: HTTP at 0.0.0.0:80, KAFKA at 0.0.0.0:92 and 1 more",
-    );
+    expect(
+      inShort([
+        "controller 1 at 10.0.0.1:9093",
+        "gateway 7: HTTP at 0.0.0.0:80",
+        "gateway 7: KAFKA at 0.0.0.0:92",
+        "gateway 8: HTTP at [::]:80",
+      ]),
+    ).toBe("controller 1 at 10.0.0.1:9093; gateway 7: HTTP at 0.0.0.0:80, KAFKA at 0.0.0.0:92 and 1 more");
   });
 });

@@ -18,10 +18,16 @@ const open: OpenTransaction = {
 const hanging: OpenTransaction = { ...open, id: null, state: "Hanging", partitions: open.partitions.slice(0, 1) };
 
 test("a transaction is aborted by its id, and one that hangs in its partition", () => {
-  expect(asCurl(abortTransaction("c", open), "http://x")).toBe("curl -X DELETE http://x/v3/clusters/c/transactions/billing%203");
-  expect(asCurl(abortTransaction("c", hanging), "http://x")).toBe("curl -X DELETE http://x/v3/clusters/c/topics/orders/partitions/1/transactions/7");
+  expect(asCurl(abortTransaction("c", open), "http://x")).toBe(
+    "curl -X DELETE http://x/v3/clusters/c/transactions/billing%203",
+  );
+  expect(asCurl(abortTransaction("c", hanging), "http://x")).toBe(
+    "curl -X DELETE http://x/v3/clusters/c/topics/orders/partitions/1/transactions/7",
+  );
   expect(abortCommand(open)).toBe(`./taffrail transaction abort 'billing 3' --http ${location.origin}`);
-  expect(abortCommand(hanging)).toBe(`./taffrail transaction abort --topic orders --partition 1 --producer 7 --http ${location.origin}`);
+  expect(abortCommand(hanging)).toBe(
+    `./taffrail transaction abort --topic orders --partition 1 --producer 7 --http ${location.origin}`,
+  );
 });
 
 test("what it holds back is exact, and unknown numbers count as none", () => {

@@ -27,9 +27,13 @@ describe("a time that is typed", () => {
     ["2d", "2d"],
   ])("%s is a time", (typed, word) => expect(readTime(typed, NOW_MS)).toBe(word));
 
-  it("is yesterday's where today's is still to come", () => expect(readTime("21:04", NOW_MS)).toBe(local(2026, 12, 22, 21, 4)));
+  it("is yesterday's where today's is still to come", () =>
+    expect(readTime("21:04", NOW_MS)).toBe(local(2026, 12, 22, 21, 4)));
 
-  it.each(["", "soon", "25:00", "2026-13-01", "2026-02-30", "2026-12-23 9", "-42", "10 minutes"])("%s is none", (typed) => expect(readTime(typed, NOW_MS)).toBeNull());
+  it.each(["", "soon", "25:00", "2026-13-01", "2026-02-30", "2026-12-23 9", "-42", "10 minutes"])(
+    "%s is none",
+    (typed) => expect(readTime(typed, NOW_MS)).toBeNull(),
+  );
 
   it("includes a day that a range ends with", () => {
     expect(readTime("2026-12-23", NOW_MS, true)).toBe(local(2026, 12, 24));
@@ -38,11 +42,15 @@ describe("a time that is typed", () => {
 });
 
 describe("a time of an address", () => {
-  it.each(["2026-12-23 21:04", "2026-12-23 21:04:05", "2026-12-23 21:04:05.600", "2026-12-23 00:00"])("is shown as it is typed: %s", (typed) => {
-    expect(shownTime(readTime(typed, NOW_MS)!)).toBe(typed);
-  });
+  it.each(["2026-12-23 21:04", "2026-12-23 21:04:05", "2026-12-23 21:04:05.600", "2026-12-23 00:00"])(
+    "is shown as it is typed: %s",
+    (typed) => {
+      expect(shownTime(readTime(typed, NOW_MS)!)).toBe(typed);
+    },
+  );
 
-  it("stays as it is where it is a duration", () => expect([shownTime("10m"), pickerValue("10m"), pickerValue(undefined)]).toEqual(["10m", "", ""]));
+  it("stays as it is where it is a duration", () =>
+    expect([shownTime("10m"), pickerValue("10m"), pickerValue(undefined)]).toEqual(["10m", "", ""]));
 
   it("is what a picker takes", () => expect(pickerValue(local(2026, 12, 23, 21, 4))).toBe("2026-12-23T21:04"));
 });

@@ -27,4 +27,5 @@ test.each([
   ["cleanup.policy", "2d"],
 ])("%s=%s is left for the gateway to judge", (name, typed) => expect(withoutUnit(name, typed)).toBe(typed));
 
-test("the settings of a new topic accept units", () => expect(readSettings("retention.ms = 2d").settings).toEqual({ "retention.ms": "172800000" }));
+test("the settings of a new topic accept units", () =>
+  expect(readSettings("retention.ms = 2d").settings).toEqual({ "retention.ms": "172800000" }));

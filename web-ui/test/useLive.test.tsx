@@ -26,7 +26,15 @@ class FakeSocket implements SocketLike {
 
 function Shown({ name }: { name: string }) {
   const topic = useLive<{ name: string; size: number }>("topic", { name });
-  return <p>{topic.problem !== null ? topic.problem.detail : topic.data === undefined ? "…" : `${topic.data.name} ${topic.data.size}`}</p>;
+  return (
+    <p>
+      {topic.problem !== null
+        ? topic.problem.detail
+        : topic.data === undefined
+          ? "…"
+          : `${topic.data.name} ${topic.data.size}`}
+    </p>
+  );
 }
 
 function page(socket: FakeSocket, later: (ms: number, run: () => void) => () => void = () => () => undefined) {
@@ -75,7 +83,9 @@ describe("a part of a page that is live", () => {
     const { box, show } = page(socket);
     act(() => socket.onopen?.(undefined as never));
     await show(["orders"]);
-    await act(async () => socket.tells({ id: socket.said[0]!.id, seq: 0, type: "snapshot", data: { name: "orders", size: 1 } }));
+    await act(async () =>
+      socket.tells({ id: socket.said[0]!.id, seq: 0, type: "snapshot", data: { name: "orders", size: 1 } }),
+    );
     await vi.waitFor(() => expect(box.textContent).toBe("orders 1"), PATIENCE);
 
     await show(["payments"]);
@@ -88,7 +98,13 @@ describe("a part of a page that is live", () => {
     const { box, show } = page(socket);
     act(() => socket.onopen?.(undefined as never));
     await show(["nowhere"]);
-    await act(async () => socket.tells({ id: socket.said[0]!.id, type: "error", problem: { title: "Not found", status: 404, detail: "there is no topic nowhere" } }));
+    await act(async () =>
+      socket.tells({
+        id: socket.said[0]!.id,
+        type: "error",
+        problem: { title: "Not found", status: 404, detail: "there is no topic nowhere" },
+      }),
+    );
 
     await vi.waitFor(() => expect(box.textContent).toBe("there is no topic nowhere"), PATIENCE);
   });
@@ -102,7 +118,13 @@ describe("a part of a page that is live", () => {
     });
     act(() => socket.onopen?.(undefined as never));
     await show(["fresh"]);
-    await act(async () => socket.tells({ id: socket.said[0]!.id, type: "error", problem: { title: "Not found", status: 404, detail: "there is no topic fresh" } }));
+    await act(async () =>
+      socket.tells({
+        id: socket.said[0]!.id,
+        type: "error",
+        problem: { title: "Not found", status: 404, detail: "there is no topic fresh" },
+      }),
+    );
     await vi.waitFor(() => expect(box.textContent).toBe("there is no topic fresh"), PATIENCE);
 
     await act(async () => waiting.at(-1)!());
@@ -118,10 +140,18 @@ describe("a part of a page that is live", () => {
     const { box, show } = page(socket);
     act(() => socket.onopen?.(undefined as never));
     await show(["fresh"]);
-    await act(async () => socket.tells({ id: socket.said[0]!.id, type: "error", problem: { title: "Not found", status: 404, detail: "there is no topic fresh" } }));
+    await act(async () =>
+      socket.tells({
+        id: socket.said[0]!.id,
+        type: "error",
+        problem: { title: "Not found", status: 404, detail: "there is no topic fresh" },
+      }),
+    );
     await show(["other"]);
     await show(["fresh"]);
-    await act(async () => socket.tells({ id: socket.said.at(-1)!.id, seq: 0, type: "snapshot", data: { name: "fresh", size: 0 } }));
+    await act(async () =>
+      socket.tells({ id: socket.said.at(-1)!.id, seq: 0, type: "snapshot", data: { name: "fresh", size: 0 } }),
+    );
 
     await vi.waitFor(() => expect(box.textContent).toBe("fresh 0"), PATIENCE);
   });

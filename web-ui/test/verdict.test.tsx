@@ -7,19 +7,46 @@ import { Verdict } from "../src/pages/schemas/Verdict";
 
 globalThis.IS_REACT_ACT_ENVIRONMENT = true;
 
-const SUBJECT: Subject = { name: "orders-value", versions: [{ subject: "orders-value", version: 1, id: 1, schema: '"int"' }], compatibility: "BACKWARD", hasOwnCompatibility: false, mode: "READWRITE" };
+const SUBJECT: Subject = {
+  name: "orders-value",
+  versions: [{ subject: "orders-value", version: 1, id: 1, schema: '"int"' }],
+  compatibility: "BACKWARD",
+  hasOwnCompatibility: false,
+  mode: "READWRITE",
+};
 
 function shown(verdict: Partial<Parameters<typeof Verdict>[0]>): HTMLElement {
   const place = document.createElement("div");
   const root = createRoot(place);
-  act(() => root.render(<Verdict subject={SUBJECT} known={null} isEmpty={false} isPending={false} error={null} objections={undefined} {...verdict} />));
+  act(() =>
+    root.render(
+      <Verdict
+        subject={SUBJECT}
+        known={null}
+        isEmpty={false}
+        isPending={false}
+        error={null}
+        objections={undefined}
+        {...verdict}
+      />,
+    ),
+  );
   return place;
 }
 
 describe("the check of a schema", () => {
   it("has the reasons for people, as text", () => {
-    const place = shown({ objections: ["the reader lacks <b>total</b>", "oldSchemaVersion: 3", "oldSchema: '\"int\"'", "compatibility: 'BACKWARD'"] });
-    expect([...place.querySelectorAll("li")].map((reason) => reason.textContent)).toEqual(["the reader lacks <b>total</b>"]);
+    const place = shown({
+      objections: [
+        "the reader lacks <b>total</b>",
+        "oldSchemaVersion: 3",
+        "oldSchema: '\"int\"'",
+        "compatibility: 'BACKWARD'",
+      ],
+    });
+    expect([...place.querySelectorAll("li")].map((reason) => reason.textContent)).toEqual([
+      "the reader lacks <b>total</b>",
+    ]);
     expect(place.textContent).toContain("incompatible with version 3");
     expect(place.querySelector("b")).toBeNull();
   });

@@ -34,7 +34,10 @@ export class Connection {
     this.token = token;
     this.#signal = signal;
     const protocols = ["json.v1.taffrail.io"];
-    if (token) protocols.push(`base64url.bearer.authorization.taffrail.io.${btoa(token).replaceAll("=", "").replaceAll("+", "-").replaceAll("/", "_")}`);
+    if (token)
+      protocols.push(
+        `base64url.bearer.authorization.taffrail.io.${btoa(token).replaceAll("=", "").replaceAll("+", "-").replaceAll("/", "_")}`,
+      );
     const Socket = (globalThis.WebSocket as unknown as typeof NodeSocket | undefined) ?? NodeSocket;
     const socket = (this.#socket = new Socket(`${url.replace("http", "ws")}ws`, protocols));
     this.ready = new Promise((resolve) => (this.#resolve = resolve));
@@ -44,8 +47,10 @@ export class Connection {
       if (gateways.credentials.canRenew) void this.#renewTokens(gateways);
     };
     socket.onmessage = ({ data }) => this.#receive(data);
-    const lost = (code: number, reason: string) => new ConnectionError(`the connection to ${url} closed with code ${code}${reason && `: ${reason}`}`);
-    socket.onclose = ({ code, reason }) => this.close(code === 4401 || code === 4403 ? errorOf(code - 4000, reason) : lost(code, reason));
+    const lost = (code: number, reason: string) =>
+      new ConnectionError(`the connection to ${url} closed with code ${code}${reason && `: ${reason}`}`);
+    socket.onclose = ({ code, reason }) =>
+      this.close(code === 4401 || code === 4403 ? errorOf(code - 4000, reason) : lost(code, reason));
     // Some versions of Node.js report a failed handshake without a close event.
     socket.onerror = () => this.wasOpen || this.close(lost(1006, ""));
     signal?.addEventListener("abort", this.#wake);
@@ -88,12 +93,15 @@ export class Connection {
     if (frame.type === "pong" || frame.type === "authenticated") return;
     if (frame.type === "error" && frame.id === AUTH_ID) {
       // A token with another user or scope needs a new connection.
-      return this.close(frame.status === 401 ? errorOf(401, frame.detail, frame.error_code) : new ConnectionError(frame.detail));
+      return this.close(
+        frame.status === 401 ? errorOf(401, frame.detail, frame.error_code) : new ConnectionError(frame.detail),
+      );
     }
     if (frame.type === "subscribed") this.subscribedAtMs = Date.now();
     if (frame.type === "records") (frame.records as TopicRecord[]).forEach(noteBytes);
     if (this.intercept?.(frame)) return;
-    if (frame.type === "error") return this.close(errorOf(frame.status, frame.detail, frame.error_code, frame.retryable));
+    if (frame.type === "error")
+      return this.close(errorOf(frame.status, frame.detail, frame.error_code, frame.retryable));
     this.frames.push(frame);
     this.#wake();
   }
@@ -102,19 +110,21 @@ export class Connection {
   async #detectSilence(url: string, silenceMs: number): Promise<void> {
     while (!this.closed.aborted) {
       await sleep(silenceMs / SILENT_TICKS_MAX, this.closed);
-      if (++this.#silentTicks > SILENT_TICKS_MAX) this.close(new ConnectionError(`${url} has been silent for ${silenceMs} ms`));
+      if (++this.#silentTicks > SILENT_TICKS_MAX)
+        this.close(new ConnectionError(`${url} has been silent for ${silenceMs} ms`));
       else if (this.#silentTicks > 1) this.send({ type: "ping" });
     }
   }
 
   async #renewTokens({ credentials }: Gateways): Promise<void> {
-    for (let failures = 0; ; ) {
+    for (let failures = 0; ;) {
       await sleep(Math.min(credentials.renewInMs + (failures && backoffMs(failures)), DAY_MS), this.closed);
       if (this.closed.aborted) return;
       try {
         const token = (await credentials.token())!;
         failures = 0;
-        if (token !== this.token && !this.closed.aborted) this.send({ type: "auth", id: AUTH_ID, token: (this.token = token) });
+        if (token !== this.token && !this.closed.aborted)
+          this.send({ type: "auth", id: AUTH_ID, token: (this.token = token) });
       } catch (error) {
         if (error instanceof AuthenticationError) this.close(error);
         // After any other failure, the current token stays in use until the gateway rejects it.

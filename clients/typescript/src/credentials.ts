@@ -44,7 +44,10 @@ export class Credentials {
     const source = this.#source;
     let result: { value: Token | undefined } | undefined;
     try {
-      result = await within(Promise.resolve(typeof source === "function" ? source() : source).then((value) => ({ value })), this.#timeoutMs);
+      result = await within(
+        Promise.resolve(typeof source === "function" ? source() : source).then((value) => ({ value })),
+        this.#timeoutMs,
+      );
     } catch (cause) {
       throw cause instanceof TaffrailError ? cause : new ConnectionError(`the token function failed: ${cause}`, cause);
     }
@@ -52,7 +55,9 @@ export class Credentials {
     const token: unknown = typeof result.value === "object" ? result.value?.token : result.value;
     if (typeof token !== "string" || !/^\s*[\w.~+/=-]+\s*$/.test(token)) {
       // A function that has worked before is most likely returning the error response of a server.
-      throw new (this.#token ? ConnectionError : AuthenticationError)("the token is malformed: pass a token, an API key or the response of POST /tokens");
+      throw new (this.#token ? ConnectionError : AuthenticationError)(
+        "the token is malformed: pass a token, an API key or the response of POST /tokens",
+      );
     }
     this.#renewAtMs = Date.now() + Math.max(RENEWAL_MS_MIN, lifetimeMs(token) * RENEWAL_SHARE);
     return (this.#token = token.trim());
@@ -62,7 +67,10 @@ export class Credentials {
 /** How long a JWT remains valid. Other tokens are used until a gateway rejects them. */
 function lifetimeMs(token: string): number {
   try {
-    const { exp, iat = 0 } = JSON.parse(atob(token.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"))) as { exp: number; iat?: number };
+    const { exp, iat = 0 } = JSON.parse(atob(token.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"))) as {
+      exp: number;
+      iat?: number;
+    };
     const totalMs = (exp - iat) * 1000;
     const leftMs = exp * 1000 - Date.now();
     // The local clock is used only if it is plausible.

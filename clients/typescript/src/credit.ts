@@ -10,7 +10,8 @@ export interface StreamOptions extends ReadOptions {
 }
 
 /** @internal */
-export const bufferSize = (options: StreamOptions): number => requireRange("buffer", options.buffer ?? 500, 1, 1_000_000);
+export const bufferSize = (options: StreamOptions): number =>
+  requireRange("buffer", options.buffer ?? 500, 1, 1_000_000);
 
 /** @internal Returns a function that counts consumed records, and grants credit for half a buffer at a time. */
 export function creditFor(connection: Connection, buffer: number): (consumed: number) => void {

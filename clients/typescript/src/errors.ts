@@ -86,12 +86,18 @@ const TYPES: Record<number, typeof TaffrailError> = {
 };
 
 /** @internal */
-export function errorOf(status: number, message: string, code = status, retryable = status >= 500 || status === 408 || status === 429): TaffrailError {
+export function errorOf(
+  status: number,
+  message: string,
+  code = status,
+  retryable = status >= 500 || status === 408 || status === 429,
+): TaffrailError {
   return new (TYPES[code] ?? TYPES[status] ?? TaffrailError)(message, { status, code, retryable });
 }
 
 /** @internal */
 export function requireRange(name: string, value: number, min: number, max: number): number {
-  if (!Number.isInteger(value) || value < min || value > max) throw new RangeError(`${name} is ${value}: use an integer from ${min} to ${max}`);
+  if (!Number.isInteger(value) || value < min || value > max)
+    throw new RangeError(`${name} is ${value}: use an integer from ${min} to ${max}`);
   return value;
 }

@@ -42,7 +42,8 @@ export class Gateways {
   /** Prepares the next attempt. Several callers may report the same failure. */
   failed(url: string, token: string | undefined, error: TaffrailError): void {
     if (error.status === 401) this.credentials.discard(token);
-    else if (error.retryable && error.status !== 429 && url === this.url) this.#index = (this.#index + 1) % this.#urls.length;
+    else if (error.retryable && error.status !== 429 && url === this.url)
+      this.#index = (this.#index + 1) % this.#urls.length;
   }
 
   /**
@@ -50,7 +51,13 @@ export class Gateways {
    *
    * @param waitsForQuota false if the caller would rather split a request that exceeds a rate limit
    */
-  async post<T>(path: string, body: string, headers: Record<string, string> = {}, deadlineMs = Date.now() + this.timeoutMs, waitsForQuota = true): Promise<T> {
+  async post<T>(
+    path: string,
+    body: string,
+    headers: Record<string, string> = {},
+    deadlineMs = Date.now() + this.timeoutMs,
+    waitsForQuota = true,
+  ): Promise<T> {
     let outcomeUnknown = false;
     let wasRejected = false;
     for (let failures = 0; ; failures++) {
@@ -67,7 +74,10 @@ export class Gateways {
         if (!(error instanceof TaffrailError)) throw error;
         error.outcomeUnknown = outcomeUnknown ||= error.retryable && error.status !== 429;
         this.failed(url, token, error);
-        const canRetry = error.status === 401 ? this.credentials.canRenew && !wasRejected : error.retryable && (outcomeUnknown || waitsForQuota);
+        const canRetry =
+          error.status === 401
+            ? this.credentials.canRenew && !wasRejected
+            : error.retryable && (outcomeUnknown || waitsForQuota);
         wasRejected = error.status === 401;
         if (!canRetry || Date.now() >= deadlineMs) throw error;
         this.onRetry?.(error);
@@ -76,7 +86,11 @@ export class Gateways {
     }
   }
 
-  async fetch(url: string, token: string | undefined, request: { method?: string; body?: string; headers?: Record<string, string> } = {}): Promise<[Response, string]> {
+  async fetch(
+    url: string,
+    token: string | undefined,
+    request: { method?: string; body?: string; headers?: Record<string, string> } = {},
+  ): Promise<[Response, string]> {
     const headers = new Headers(request.headers);
     if (token) headers.set("Authorization", `Bearer ${token}`);
     try {
@@ -98,14 +112,21 @@ export function responseError(response: Response, text: string): TaffrailError {
   } catch {
     // A proxy has responded instead of a gateway.
   }
-  return errorOf(response.status, problem?.message ?? `${response.url} returned ${response.status}`, problem?.error_code, problem?.retryable);
+  return errorOf(
+    response.status,
+    problem?.message ?? `${response.url} returned ${response.status}`,
+    problem?.error_code,
+    problem?.retryable,
+  );
 }
 
 function baseUrl(text: string): string {
   const page = globalThis.location?.href;
   const url = URL.canParse?.(text, page) === false ? undefined : new URL(text, page);
   if (!url || !/^https?:$/.test(url.protocol) || url.username) {
-    throw new TypeError(`invalid gateway URL ${String(text).replace(/\/\/.*@/, "//")}: use http:// or https:// without a password, such as http://localhost:8080`);
+    throw new TypeError(
+      `invalid gateway URL ${String(text).replace(/\/\/.*@/, "//")}: use http:// or https:// without a password, such as http://localhost:8080`,
+    );
   }
   return url.origin + url.pathname.replace(/\/?$/, "/");
 }

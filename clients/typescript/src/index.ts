@@ -9,11 +9,30 @@ import { type JobHandler, work, type WorkOptions } from "./worker.js";
 
 export type * from "./api.js";
 export type { Token, TokenSource } from "./credentials.js";
-export { AuthenticationError, ConnectionError, InvalidRequestError, LockLostError, NotFoundError, PermissionError, PositionLostError, type Reset, TaffrailError } from "./errors.js";
+export {
+  AuthenticationError,
+  ConnectionError,
+  InvalidRequestError,
+  LockLostError,
+  NotFoundError,
+  PermissionError,
+  PositionLostError,
+  type Reset,
+  TaffrailError,
+} from "./errors.js";
 export { parseJson, stringifyJson } from "./json.js";
 export type { ConsumedRecord } from "./records.js";
 export { type Job, RejectJob, RetryJob } from "./worker.js";
-export type { ClientOptions, JobHandler, NewRecord, ProduceOptions, SubscribeOptions, Subscription, TableOptions, WorkOptions };
+export type {
+  ClientOptions,
+  JobHandler,
+  NewRecord,
+  ProduceOptions,
+  SubscribeOptions,
+  Subscription,
+  TableOptions,
+  WorkOptions,
+};
 
 /** A client of one cluster. It has connections only while a loop or a worker runs, so it needs no closing. */
 export class Taffrail {
@@ -30,7 +49,11 @@ export class Taffrail {
   produce(topic: string, record: NewRecord, options?: ProduceOptions): Promise<AppendedRecord>;
   /** Writes all of the records or none. */
   produce(topic: string, records: readonly NewRecord[], options?: ProduceOptions): Promise<AppendedRecord[]>;
-  async produce(topic: string, records: NewRecord | readonly NewRecord[], options: ProduceOptions = {}): Promise<AppendedRecord | AppendedRecord[]> {
+  async produce(
+    topic: string,
+    records: NewRecord | readonly NewRecord[],
+    options: ProduceOptions = {},
+  ): Promise<AppendedRecord | AppendedRecord[]> {
     const results = await this.#producer.produce(topic, [records].flat(), options);
     return Array.isArray(records) ? results : results[0]!;
   }

@@ -9,7 +9,12 @@ const CHECK_MS = 1_000;
  * @internal Renews a job's lock until the job has finished. Resolves with an error if the lock is lost first.
  * @param disconnected signals the close of the connection that delivered the job
  */
-export async function keepLock(renew: () => Promise<void>, lockMs: number, disconnected: AbortSignal, finished: AbortSignal): Promise<LockLostError | undefined> {
+export async function keepLock(
+  renew: () => Promise<void>,
+  lockMs: number,
+  disconnected: AbortSignal,
+  finished: AbortSignal,
+): Promise<LockLostError | undefined> {
   const intervalMs = lockMs / RENEWALS_PER_LOCK;
   let renewedAtMs = performance.now();
   while (true) {
@@ -18,11 +23,15 @@ export async function keepLock(renew: () => Promise<void>, lockMs: number, disco
     const nowMs = performance.now();
     // A gateway releases the jobs of a closed connection at any moment, and only a renewal reveals that.
     if (nowMs + CHECK_MS < renewedAtMs + intervalMs && !disconnected.aborted) continue;
-    const renewal = renew().then(() => true, (error: Error) => error);
+    const renewal = renew().then(
+      () => true,
+      (error: Error) => error,
+    );
     const outcome = await within(renewal, Math.max(0, renewedAtMs + lockMs - nowMs), finished);
     if (finished.aborted) return undefined;
     if (outcome instanceof LockLostError) return outcome;
     if (outcome === true) renewedAtMs = nowMs;
-    else if (!outcome || nowMs >= renewedAtMs + lockMs) return new LockLostError(`the lock was not renewed within ${lockMs} ms`, { cause: outcome });
+    else if (!outcome || nowMs >= renewedAtMs + lockMs)
+      return new LockLostError(`the lock was not renewed within ${lockMs} ms`, { cause: outcome });
   }
 }

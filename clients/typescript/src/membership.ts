@@ -51,8 +51,10 @@ export class Membership {
   }
 
   #receive(frame: ServerFrame): boolean {
-    if (frame.type === "records") for (const record of frame.records) this.#epochs.set(record, this.#epoch(record as TopicPartition));
-    if (frame.type === "revoked") for (const partition of frame.partitions) this.#revocations.set(nameOf(partition), this.#epoch(partition) + 1);
+    if (frame.type === "records")
+      for (const record of frame.records) this.#epochs.set(record, this.#epoch(record as TopicPartition));
+    if (frame.type === "revoked")
+      for (const partition of frame.partitions) this.#revocations.set(nameOf(partition), this.#epoch(partition) + 1);
     const finish = this.#inFlight;
     // A commit that loses the race with a rebalance does not end the subscription.
     if (!finish || !(frame.type === "acked" || (frame.type === "error" && frame.status === NOT_ASSIGNED))) return false;

@@ -8,11 +8,19 @@ export type NewRecord = Omit<RecordEnvelope, "topic"> & { value: unknown };
 /** @internal The record as a line of a produce request. */
 export function line(record: NewRecord): string {
   // The gateway would store a record with a key and no value as a tombstone.
-  if (["undefined", "function", "symbol"].includes(typeof record?.value)) throw new TypeError("the record has no value: pass { value }, with null for a tombstone");
+  if (["undefined", "function", "symbol"].includes(typeof record?.value))
+    throw new TypeError("the record has no value: pass { value }, with null for a tombstone");
   if (record.headers && !(Symbol.iterator in record.headers)) requirePlain("headers", record.headers);
-  const pairs = record.headers && (Symbol.iterator in record.headers ? [...(record.headers as unknown as Map<string, unknown>)] : Object.entries(record.headers));
+  const pairs =
+    record.headers &&
+    (Symbol.iterator in record.headers
+      ? [...(record.headers as unknown as Map<string, unknown>)]
+      : Object.entries(record.headers));
   const headers = pairs && Object.fromEntries(pairs.map(([name, value]) => [name, data(value)]));
-  if (pairs && (!pairs.every(Array.isArray) || Object.keys(headers!).length < pairs.length)) throw new TypeError("the headers are not unique names with values: pass an object, or header_list to repeat a name");
+  if (pairs && (!pairs.every(Array.isArray) || Object.keys(headers!).length < pairs.length))
+    throw new TypeError(
+      "the headers are not unique names with values: pass an object, or header_list to repeat a name",
+    );
   const list = record.header_list?.map((pair) => pair.map((each) => data(each)));
   return `${stringifyJson({ ...record, key: data(record.key, record.key_format), value: data(record.value, record.value_format), headers, header_list: list })}\n`;
 }
@@ -26,6 +34,9 @@ function data(value: unknown, format = "auto"): unknown {
   }
   if (receivedBytes.has(value as object)) return value;
   // The gateway would decode {"base64":"…"}, but stores the same text in a string unchanged.
-  const text = format === "auto" && typeof value === "object" && value && ("base64" in value || "toJSON" in value) ? stringifyJson({ value }) : "";
+  const text =
+    format === "auto" && typeof value === "object" && value && ("base64" in value || "toJSON" in value)
+      ? stringifyJson({ value })
+      : "";
   return /^{"value":({"base64":.*)}$/s.exec(text)?.[1] ?? value;
 }

@@ -35,7 +35,10 @@ export class NodeSocket {
       .on("response", lost)
       .on("upgrade", (_, socket, head) => {
         this.#transport = this.#socket = socket.setNoDelay();
-        socket.on("error", lost).on("close", lost).on("data", (chunk: Buffer) => this.#read(chunk));
+        socket
+          .on("error", lost)
+          .on("close", lost)
+          .on("data", (chunk: Buffer) => this.#read(chunk));
         this.onopen?.();
         this.#read(head);
       });
@@ -82,7 +85,8 @@ export class NodeSocket {
   #receive(firstByte: number, payload: Buffer): void {
     const opcode = firstByte & 15;
     if (opcode === PING) this.#write(PONG, payload);
-    if (opcode === CLOSE) this.onclose?.({ code: payload.length < 2 ? 1005 : payload.readUInt16BE(), reason: payload.toString("utf8", 2) });
+    if (opcode === CLOSE)
+      this.onclose?.({ code: payload.length < 2 ? 1005 : payload.readUInt16BE(), reason: payload.toString("utf8", 2) });
     if (opcode > TEXT) return;
     this.#fragments.push(payload);
     if (firstByte & 128) this.onmessage?.({ data: Buffer.concat(this.#fragments.splice(0)).toString() });

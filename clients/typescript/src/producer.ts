@@ -31,12 +31,25 @@ export class Producer {
     this.#gateways = gateways;
   }
 
-  produce(topic: string, records: readonly NewRecord[], { idempotencyKey: key }: ProduceOptions): Promise<AppendedRecord[]> {
+  produce(
+    topic: string,
+    records: readonly NewRecord[],
+    { idempotencyKey: key }: ProduceOptions,
+  ): Promise<AppendedRecord[]> {
     return new Promise((resolve, reject) => {
-      if (typeof topic !== "string" || !/^(?!\.\.?$)[\w.-]+$/.test(topic)) throw new TypeError(`invalid topic name "${topic}": use letters, digits, ".", "_" and "-"`);
-      if (key !== undefined && (typeof key !== "string" || !/^[ -~]{1,255}$/.test(key))) throw new TypeError(`invalid idempotencyKey "${key}": use a string of 1 to 255 printable ASCII characters`);
+      if (typeof topic !== "string" || !/^(?!\.\.?$)[\w.-]+$/.test(topic))
+        throw new TypeError(`invalid topic name "${topic}": use letters, digits, ".", "_" and "-"`);
+      if (key !== undefined && (typeof key !== "string" || !/^[ -~]{1,255}$/.test(key)))
+        throw new TypeError(`invalid idempotencyKey "${key}": use a string of 1 to 255 printable ASCII characters`);
       if (records.length === 0) return resolve([]);
-      const call = { lines: records.map(line).join(""), count: records.length, key, deadlineMs: Date.now() + this.#gateways.timeoutMs, resolve, reject };
+      const call = {
+        lines: records.map(line).join(""),
+        count: records.length,
+        key,
+        deadlineMs: Date.now() + this.#gateways.timeoutMs,
+        resolve,
+        reject,
+      };
       const calls = this.#waiting.get(topic);
       if (calls) calls.push(call);
       else void this.#drain(topic, [call]);
@@ -57,8 +70,15 @@ export class Producer {
     try {
       const headers = { "Content-Type": "application/x-ndjson", "Idempotency-Key": last.key ?? randomId() };
       const body = calls.map((call) => call.lines).join("");
-      const { results } = await this.#gateways.post<BatchResults>(`topics/${topic}/records?mode=record`, body, headers, last.deadlineMs, calls.length === 1);
-      for (const call of calls) call.resolve(results.splice(0, call.count).map((result) => ({ topic, ...result }) as AppendedRecord));
+      const { results } = await this.#gateways.post<BatchResults>(
+        `topics/${topic}/records?mode=record`,
+        body,
+        headers,
+        last.deadlineMs,
+        calls.length === 1,
+      );
+      for (const call of calls)
+        call.resolve(results.splice(0, call.count).map((result) => ({ topic, ...result }) as AppendedRecord));
     } catch (error) {
       if (calls.length === 1 || !mayBeCausedByOneCall(error)) return calls.forEach((call) => call.reject(error));
       // A request is atomic, so halving it isolates the calls at fault.
@@ -70,12 +90,20 @@ export class Producer {
 
 /** Only if nothing was written: the halves get new idempotency keys. A gateway checks the key before it rejects the content. */
 function mayBeCausedByOneCall(error: unknown): boolean {
-  return error instanceof TaffrailError && ([400, 404, 413, 422].includes(error.status) || ([403, 429].includes(error.status) && !error.outcomeUnknown));
+  return (
+    error instanceof TaffrailError &&
+    ([400, 404, 413, 422].includes(error.status) || ([403, 429].includes(error.status) && !error.outcomeUnknown))
+  );
 }
 
 function batchLength(calls: Call[]): number {
   let records = 0;
   let characters = 0;
-  const end = calls.findIndex((call) => call.key || (records += call.count) > BATCH_RECORDS_MAX || (characters += call.lines.length) > BATCH_CHARACTERS_MAX);
+  const end = calls.findIndex(
+    (call) =>
+      call.key ||
+      (records += call.count) > BATCH_RECORDS_MAX ||
+      (characters += call.lines.length) > BATCH_CHARACTERS_MAX,
+  );
   return end < 0 ? calls.length : Math.max(1, end);
 }

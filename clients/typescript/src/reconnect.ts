@@ -12,7 +12,10 @@ const UPGRADE_REQUIRED = 426;
  * @internal Yields an open connection, and another one each time the caller returns after a failure.
  * It ends when the signal is aborted, and throws when a retry cannot help.
  */
-export async function* connections(gateways: Gateways, signal: AbortSignal | undefined): AsyncGenerator<Connection, void> {
+export async function* connections(
+  gateways: Gateways,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<Connection, void> {
   let hasSubscribed = false;
   let wasRejected = false;
   let deadlineMs = Date.now() + gateways.timeoutMs;
@@ -62,10 +65,16 @@ export async function* connections(gateways: Gateways, signal: AbortSignal | und
 }
 
 /** WebSocket does not report why a handshake failed, but a plain request to the same URL does. */
-async function diagnose(gateways: Gateways, url: string, token: string | undefined): Promise<TaffrailError | undefined> {
+async function diagnose(
+  gateways: Gateways,
+  url: string,
+  token: string | undefined,
+): Promise<TaffrailError | undefined> {
   const [response, text] = await gateways.fetch(`${url}ws`, token);
   // A 404 comes from a proxy or another server, and is not about the topic.
   return response.ok || response.status === UPGRADE_REQUIRED || response.status === 404
-    ? new ConnectionError(`cannot open a WebSocket to ${url}: check the URL, and that proxies forward the Upgrade header`)
+    ? new ConnectionError(
+        `cannot open a WebSocket to ${url}: check the URL, and that proxies forward the Upgrade header`,
+      )
     : responseError(response, text);
 }

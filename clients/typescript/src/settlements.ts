@@ -43,7 +43,9 @@ export class Settlements {
     }
     // The caller repeats a renewal, so that its retries end with the job.
     const deadlineMs = type === "renew" ? 0 : undefined;
-    if (!result || result.error?.retryable) result = (await this.#gateways.post<WorkQueueResults>(this.#path + type, stringifyJson(body), {}, deadlineMs)).results[0];
+    if (!result || result.error?.retryable)
+      result = (await this.#gateways.post<WorkQueueResults>(this.#path + type, stringifyJson(body), {}, deadlineMs))
+        .results[0];
     if (result?.error) {
       const { error_code: code, message, retryable } = result.error;
       throw errorOf(code > 999 ? Math.floor(code / 100) : code, message, code, retryable);

@@ -24,7 +24,8 @@ export interface SubscribeOptions extends StreamOptions {
 }
 
 /** Matches a partition's offset in a resume token, and the text before it. */
-const offsetIn = ({ topic, partition }: TopicRecord) => new RegExp(`((?:^|;)${topic.replaceAll(".", "\\.")}(?=[@:])[^;]*?[:,]${partition}=)(\\d+)`);
+const offsetIn = ({ topic, partition }: TopicRecord) =>
+  new RegExp(`((?:^|;)${topic.replaceAll(".", "\\.")}(?=[@:])[^;]*?[:,]${partition}=)(\\d+)`);
 
 /** The last offset before the partition's next record. */
 function lastCovered(record: TopicRecord, next: TopicRecord | undefined, resume: string | undefined): number | bigint {
@@ -61,12 +62,18 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
 
   /** Commits the current record of a group member, and waits for the confirmation. Call it before `break`. */
   async commit(): Promise<void> {
-    if (!this.#commit) throw new TypeError("there is nothing to commit: call commit() in a loop over a subscription with a group");
+    if (!this.#commit)
+      throw new TypeError("there is nothing to commit: call commit() in a loop over a subscription with a group");
     const error = await this.#commit();
     if (error) throw error;
   }
 
-  async *#read(gateways: Gateways, topics: string[], options: SubscribeOptions, buffer: number): AsyncGenerator<ConsumedRecord<V>, void> {
+  async *#read(
+    gateways: Gateways,
+    topics: string[],
+    options: SubscribeOptions,
+    buffer: number,
+  ): AsyncGenerator<ConsumedRecord<V>, void> {
     const { signal, partitions, group, filter, isolation, onReset } = options;
     let { from: start, onCaughtUp } = options;
     let pausedAtMs = performance.now();
@@ -74,11 +81,24 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
       const member = group ? new Membership(connection) : undefined;
       const consumed = creditFor(connection, buffer);
       const ack = member && "manual";
-      connection.send({ type: "subscribe", id: ID, topics, partitions, from: start, resume: this.#resume, group, ack, filter, isolation, format: formats(options), credit: buffer });
+      connection.send({
+        type: "subscribe",
+        id: ID,
+        topics,
+        partitions,
+        from: start,
+        resume: this.#resume,
+        group,
+        ack,
+        filter,
+        isolation,
+        format: formats(options),
+        credit: buffer,
+      });
       // A member stays connected to commit the record in progress.
       if (!member) signal?.addEventListener("abort", () => connection.close(), { signal: connection.closed });
       try {
-        for (let frame; (frame = await connection.next()); ) {
+        for (let frame; (frame = await connection.next());) {
           // A later token is not adopted here: it would hide a reset whose frame is lost with the connection.
           if (frame.type === "subscribed") this.#resume ??= frame.resume;
           // The start is committed now. A partition without a commit is therefore new, and has only later records.
@@ -101,7 +121,8 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
             if (member && !member.owns(record)) break;
             this.#next = records[index + 1];
             // Positions and commits include the markers after a record, whose deletion would look like a loss.
-            this.#commit = member && (() => member.commit({ ...record, offset: lastCovered(record, records[index + 1], resume) }));
+            this.#commit =
+              member && (() => member.commit({ ...record, offset: lastCovered(record, records[index + 1], resume) }));
             yield record as ConsumedRecord<V>;
             void this.#commit?.();
             // A loop without I/O would otherwise hold back commits and pongs until the gateway drops the member.

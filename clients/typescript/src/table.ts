@@ -13,7 +13,12 @@ export type TableOptions = Omit<StreamOptions, "filter">;
  * @internal Each connection loads the table again. Resuming would miss the deletions
  * whose tombstones were compacted away in the meantime.
  */
-export async function* tableVersions<V>(gateways: Gateways, topic: string, options: TableOptions, buffer: number): AsyncGenerator<ReadonlyMap<string, V>, void> {
+export async function* tableVersions<V>(
+  gateways: Gateways,
+  topic: string,
+  options: TableOptions,
+  buffer: number,
+): AsyncGenerator<ReadonlyMap<string, V>, void> {
   const format = formats({ ...options, keyFormat: options.keyFormat ?? "string" });
   for await (const connection of connections(gateways, options.signal)) {
     const rows = new Map<string, V>();
@@ -22,7 +27,7 @@ export async function* tableVersions<V>(gateways: Gateways, topic: string, optio
     let hasChanged = true;
     connection.send({ type: "subscribe", id: ID, topics: [topic], from: "table", format, credit: buffer });
     options.signal?.addEventListener("abort", () => connection.close(), { signal: connection.closed });
-    for (let frame; (frame = await connection.next()); ) {
+    for (let frame; (frame = await connection.next());) {
       if (frame.type === "reset") {
         connection.close(new ConnectionError(`records of ${topic} were deleted before they were read`));
         break;

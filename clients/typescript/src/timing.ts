@@ -16,7 +16,8 @@ export function sleep(delayMs: number, signal?: AbortSignal): Promise<void> {
 }
 
 /** Random, so that the clients of a failed gateway do not all return at once. */
-export const backoffMs = (failures: number): number => Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** failures) * (0.5 + Math.random() / 2);
+export const backoffMs = (failures: number): number =>
+  Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** failures) * (0.5 + Math.random() / 2);
 
 /** The promise's value, or undefined after the timeout or when the signal is aborted. */
 export async function within<T>(promise: Promise<T>, timeoutMs: number, signal?: AbortSignal): Promise<T | undefined> {

@@ -42,11 +42,19 @@ export class RetryJob extends Error {
 }
 
 /** @internal */
-export async function work<V>(gateways: Gateways, topic: string, group: string, handler: JobHandler<V>, options: WorkOptions<V>): Promise<void> {
+export async function work<V>(
+  gateways: Gateways,
+  topic: string,
+  group: string,
+  handler: JobHandler<V>,
+  options: WorkOptions<V>,
+): Promise<void> {
   if (typeof handler !== "function") throw new TypeError(`the handler is ${typeof handler}: pass a function`);
   const concurrency = requireRange("concurrency", options.concurrency ?? 1, 1, 1000);
   const lockMs = requireRange("lockMs", options.lockMs ?? 30_000, 100, LOCK_MS_MAX);
-  const onError = options.onError ?? ((error, job) => console.error(`job ${job.topic}-${job.partition}@${job.offset} failed:`, error));
+  const onError =
+    options.onError ??
+    ((error, job) => console.error(`job ${job.topic}-${job.partition}@${job.offset} failed:`, error));
   const settlements = new Settlements(gateways, topic, group);
   const running = new Set<Promise<void>>();
   let current: Connection | undefined;
@@ -62,7 +70,12 @@ export async function work<V>(gateways: Gateways, topic: string, group: string, 
     try {
       await handler(job, lock.signal);
     } catch (error) {
-      if (error instanceof RejectJob) settlement = { type: "reject", receipts, reason: error.message.slice(0, REASON_LENGTH_MAX).replace(/[\ud800-\udbff]$/, "") };
+      if (error instanceof RejectJob)
+        settlement = {
+          type: "reject",
+          receipts,
+          reason: error.message.slice(0, REASON_LENGTH_MAX).replace(/[\ud800-\udbff]$/, ""),
+        };
       else settlement = { type: "nack", receipts, delay_ms: error instanceof RetryJob ? error.delayMs : undefined };
       if (!(error instanceof RejectJob || error instanceof RetryJob)) errors.push(error);
     }
@@ -82,8 +95,17 @@ export async function work<V>(gateways: Gateways, topic: string, group: string, 
       };
       // Jobs of an earlier connection keep their slots.
       const credit = concurrency - running.size;
-      connection.send({ type: "subscribe", id: ID, group_type: "share", topics: [topic], group, lock_ms: lockMs, format: formats(options), credit });
-      for (let frame; (frame = await connection.next()); ) {
+      connection.send({
+        type: "subscribe",
+        id: ID,
+        group_type: "share",
+        topics: [topic],
+        group,
+        lock_ms: lockMs,
+        format: formats(options),
+        credit,
+      });
+      for (let frame; (frame = await connection.next());) {
         if (frame.type !== "records") continue;
         for (const job of frame.records as Job<V>[]) {
           const done: Promise<void> = run(job, connection).finally(() => {

@@ -33,14 +33,22 @@ let issuesTokens = true;
 const site = createServer(async (request, response) => {
   const send = (type, body) => response.writeHead(200, { "Content-Type": type }).end(body);
   if (request.url === "/live") send("text/html", livePage.replaceAll("http://localhost:8080", urls[1]));
-  else if (request.url === "/packed.js") send("text/javascript", readFileSync(join(project, "node_modules/@taffrail/client/dist/client.js")));
+  else if (request.url === "/packed.js")
+    send("text/javascript", readFileSync(join(project, "node_modules/@taffrail/client/dist/client.js")));
   else if (request.url !== "/token") send("text/html", "<!doctype html>");
   else if (!issuesTokens) response.writeHead(503).end();
-  else send("application/json", JSON.stringify(await admin("POST", "/tokens", { topic: TOPIC, key: "mine", expires_in: 6 })));
+  else
+    send(
+      "application/json",
+      JSON.stringify(await admin("POST", "/tokens", { topic: TOPIC, key: "mine", expires_in: 6 })),
+    );
 });
 await once(site.listen(0, "127.0.0.1"), "listening");
 const origin = `http://127.0.0.1:${site.address().port}`;
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--no-sandbox"],
+});
 after(async () => {
   await browser.close();
   site.close();
@@ -63,7 +71,10 @@ async function follow({ module, gateways, tokenUrl, topic }) {
   const client = await import(module);
   const state = (globalThis.state = { values: [], retries: [], isLive: false, stop: new AbortController() });
   const token = async () => (await fetch(tokenUrl)).json();
-  const taffrail = new client.Taffrail(gateways, { token, onRetry: (error) => state.retries.push(`${error.name}: ${error.message}`) });
+  const taffrail = new client.Taffrail(gateways, {
+    token,
+    onRetry: (error) => state.retries.push(`${error.name}: ${error.message}`),
+  });
   const records = taffrail.subscribe(topic, { signal: state.stop.signal, onCaughtUp: () => (state.isLive = true) });
   state.done = (async () => {
     for await (const record of records) state.values.push(record.value);
@@ -81,7 +92,10 @@ it("has type declarations that work without the types of Node.js", () => {
      }`,
   );
   const options = ["--strict", "--noEmit", "--module", "nodenext", "--target", "es2022", "typed.ts"];
-  execFileSync(process.execPath, [path("../../../web-ui/node_modules/typescript/bin/tsc"), ...options], { cwd: project, stdio: "inherit" });
+  execFileSync(process.execPath, [path("../../../web-ui/node_modules/typescript/bin/tsc"), ...options], {
+    cwd: project,
+    stdio: "inherit",
+  });
 });
 
 it("delivers every record once and in order", { timeout: 240_000 }, async (test) => {
@@ -106,15 +120,22 @@ it("delivers every record once and in order", { timeout: 240_000 }, async (test)
   await untilBoth(() => globalThis.state.values.length >= 6_000);
   issuesTokens = false;
   await writeUpTo(7_000);
-  await untilBoth(() => globalThis.state.retries.some((error) => error.startsWith("AuthenticationError: the token expired")));
+  await untilBoth(() =>
+    globalThis.state.retries.some((error) => error.startsWith("AuthenticationError: the token expired")),
+  );
   await writeUpTo(8_000);
   issuesTokens = true;
   await writeUpTo(RECORDS);
   await producer.produce(TOPIC, { key: "mine", value: "end" });
   await untilBoth(() => globalThis.state.values.at(-1) === "end");
 
-  for (const values of await inBoth(() => globalThis.state.values)) assert.deepEqual(values, [...range(RECORDS), "end"]);
-  for (const retries of await inBoth(() => globalThis.state.retries)) assert.ok(retries.some((error) => error.includes(`${urls[0]}/ closed with code 1006`)), retries.join("\n"));
+  for (const values of await inBoth(() => globalThis.state.values))
+    assert.deepEqual(values, [...range(RECORDS), "end"]);
+  for (const retries of await inBoth(() => globalThis.state.retries))
+    assert.ok(
+      retries.some((error) => error.includes(`${urls[0]}/ closed with code 1006`)),
+      retries.join("\n"),
+    );
   await tab.close();
 });
 
@@ -136,9 +157,15 @@ it("works with a plain EventSource, and tells a plain WebSocket that its token h
       const events = new EventSource(`${gateway}/sse?from=earliest&access_token=${bearer}`);
       const record = await next(events, "record");
       events.close();
-      const protocols = ["json.v1.taffrail.io", `base64url.bearer.authorization.taffrail.io.${btoa(bearer).replaceAll("=", "")}`];
+      const protocols = [
+        "json.v1.taffrail.io",
+        `base64url.bearer.authorization.taffrail.io.${btoa(bearer).replaceAll("=", "")}`,
+      ];
       const closed = () => next(new WebSocket(`${gateway.replace("http", "ws")}/ws`, protocols), "close");
-      return [JSON.parse(record.data).value, ...[await closed(), await closed()].map(({ code, reason }) => `${code} ${reason.slice(0, 17)}`)];
+      return [
+        JSON.parse(record.data).value,
+        ...[await closed(), await closed()].map(({ code, reason }) => `${code} ${reason.slice(0, 17)}`),
+      ];
     },
     [`${urls[1]}/topics/${TOPIC}`, token],
   );

@@ -1,7 +1,18 @@
 // The client against the secured node at TAFFRAIL_URL. TypeScriptClientTest starts one.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { AuthenticationError, ConnectionError, InvalidRequestError, LockLostError, NotFoundError, PermissionError, PositionLostError, RejectJob, RetryJob, Taffrail } from "../dist/client.js";
+import {
+  AuthenticationError,
+  ConnectionError,
+  InvalidRequestError,
+  LockLostError,
+  NotFoundError,
+  PermissionError,
+  PositionLostError,
+  RejectJob,
+  RetryJob,
+  Taffrail,
+} from "../dist/client.js";
 import { adminAt, proxyTo, range, until } from "./support.mjs";
 
 const url = process.env.TAFFRAIL_URL;
@@ -20,9 +31,15 @@ async function setUp(test, { partitions = 1, configs, ...options } = {}) {
   const retries = [];
   const stop = new AbortController();
   test.after(() => stop.abort());
-  const connect = (more, urls = proxy.url) => new Taffrail(urls, { token: key, onRetry: (error) => retries.push(error), ...options, ...more });
-  const write = (values, fields) => direct.produce(topic, values.map((value) => ({ value, ...fields })));
-  const stored = async () => (await admin("GET", `/topics/${topic}/records?limit=5000`)).records.map((record) => record.value);
+  const connect = (more, urls = proxy.url) =>
+    new Taffrail(urls, { token: key, onRetry: (error) => retries.push(error), ...options, ...more });
+  const write = (values, fields) =>
+    direct.produce(
+      topic,
+      values.map((value) => ({ value, ...fields })),
+    );
+  const stored = async () =>
+    (await admin("GET", `/topics/${topic}/records?limit=5000`)).records.map((record) => record.value);
   const queue = () => admin("GET", `/topics/${topic}/queues/${topic}`);
   return { topic, create, proxy, retries, stop, signal: stop.signal, connect, client: connect(), write, stored, queue };
 }
@@ -67,7 +84,11 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
 
   it("fails only the invalid calls of a batch", async (test) => {
     const { topic, client, stored } = await setUp(test);
-    const results = await Promise.allSettled([{ value: 1 }, { value: 2, timestamp: "never" }, { value: 3 }, { value: 4, partition: 9 }].map((record) => client.produce(topic, record)));
+    const results = await Promise.allSettled(
+      [{ value: 1 }, { value: 2, timestamp: "never" }, { value: 3 }, { value: 4, partition: 9 }].map((record) =>
+        client.produce(topic, record),
+      ),
+    );
     assert.ok(results[1].reason instanceof InvalidRequestError);
     assert.ok(results[3].reason instanceof NotFoundError);
     assert.deepEqual(await stored(), [1, 3]);
@@ -75,7 +96,9 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
 
   it("slows down to the rate of a browser token", async (test) => {
     const { topic, connect, stored } = await setUp(test);
-    const client = connect({ token: await admin("POST", "/tokens", { topic, operations: ["WRITE"], records_per_s: 10 }) });
+    const client = connect({
+      token: await admin("POST", "/tokens", { topic, operations: ["WRITE"], records_per_s: 10 }),
+    });
     await Promise.all(range(14).map((value) => client.produce(topic, { value })));
     assert.deepEqual(await stored(), range(14));
   });
@@ -83,7 +106,10 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
   it("preserves large integers, bytes and large records", async (test) => {
     const { topic, client } = await setUp(test);
     const values = [{ id: 2n ** 63n - 1n, n: 1 }, "é".repeat(200_000), "x".repeat(200)];
-    await client.produce(topic, [...values, Uint8Array.of(255, 0)].map((value) => ({ value, headers: { h: "v" } })));
+    await client.produce(
+      topic,
+      [...values, Uint8Array.of(255, 0)].map((value) => ({ value, headers: { h: "v" } })),
+    );
     const records = await take(client.subscribe(topic, { from: "earliest" }), 4);
     assert.deepEqual(valuesOf(records), [...values, { base64: "/wA=" }]);
     assert.deepEqual(records[0].headers, { h: "v" });
@@ -100,10 +126,26 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
   it("produces the bytes of a received record unchanged", async (test) => {
     const { topic, client } = await setUp(test);
     const bytes = new Uint8Array([255, 0]);
-    await client.produce(topic, [{ key: bytes, value: bytes, headers: { h: bytes } }, { value: 1, header_list: [["h", bytes], ["h", bytes]] }]);
+    await client.produce(topic, [
+      { key: bytes, value: bytes, headers: { h: bytes } },
+      {
+        value: 1,
+        header_list: [
+          ["h", bytes],
+          ["h", bytes],
+        ],
+      },
+    ]);
     const read = async (count, format) => {
-      const records = await take(client.subscribe(topic, { from: "earliest", keyFormat: format, valueFormat: format }), count);
-      return records.map(({ key: recordKey, value, headers, header_list }) => ({ key: recordKey, value, ...(header_list ? { header_list } : { headers }) }));
+      const records = await take(
+        client.subscribe(topic, { from: "earliest", keyFormat: format, valueFormat: format }),
+        count,
+      );
+      return records.map(({ key: recordKey, value, headers, header_list }) => ({
+        key: recordKey,
+        value,
+        ...(header_list ? { header_list } : { headers }),
+      }));
     };
     const originals = await read(2, "base64");
     await client.produce(topic, [...originals, ...(await read(2, "auto"))]);
@@ -122,17 +164,26 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
         await subscription.commit();
         break;
       }
-      assert.equal((await admin("GET", `~/consumer-groups/${group}/lags/${topic}/partitions/0`)).committed_offset, second.offset);
+      assert.equal(
+        (await admin("GET", `~/consumer-groups/${group}/lags/${topic}/partitions/0`)).committed_offset,
+        second.offset,
+      );
     }
   });
 
   it("stores an ArrayBuffer and the values of a header list as bytes, and takes headers from a Map", async (test) => {
     const { topic, client } = await setUp(test);
     const bytes = Uint8Array.of(255, 0);
-    await client.produce(topic, [{ value: bytes.buffer, header_list: [["h", bytes]] }, { value: 1, headers: new Map([["h", "v"]]) }]);
+    await client.produce(topic, [
+      { value: bytes.buffer, header_list: [["h", bytes]] },
+      { value: 1, headers: new Map([["h", "v"]]) },
+    ]);
     const records = await take(client.subscribe(topic, { from: "earliest" }), 2);
     assert.deepEqual(valuesOf(records), [{ base64: "/wA=" }, 1]);
-    assert.deepEqual(records.map((record) => record.headers), [{ h: { base64: "/wA=" } }, { h: "v" }]);
+    assert.deepEqual(
+      records.map((record) => record.headers),
+      [{ h: { base64: "/wA=" } }, { h: "v" }],
+    );
   });
 
   it("retries a call for its whole timeout when it shares a request with older ones", async (test) => {
@@ -160,7 +211,10 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     await assert.rejects(reader.produce(topic, { value: 1 }), PermissionError);
     proxy.cut("down");
     await assert.rejects(take(connect({ timeoutMs: 200 }).subscribe(topic), 1), ConnectionError);
-    await assert.rejects(connect({ timeoutMs: 200 }).produce(topic, { value: 1 }), { name: "ConnectionError", outcomeUnknown: true });
+    await assert.rejects(connect({ timeoutMs: 200 }).produce(topic, { value: 1 }), {
+      name: "ConnectionError",
+      outcomeUnknown: true,
+    });
   });
 
   it("receives no more than its buffer ahead of the loop, and resumes in the middle of a frame", async (test) => {
@@ -173,7 +227,10 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
       break;
     }
     assert.equal(count(proxy.received, '"offset"'), 10);
-    assert.deepEqual(valuesOf(await take(client.subscribe(topic, { from: subscription.position, buffer: 1 }), 97)), range(97, 3));
+    assert.deepEqual(
+      valuesOf(await take(client.subscribe(topic, { from: subscription.position, buffer: 1 }), 97)),
+      range(97, 3),
+    );
   });
 
   it("has no gap or duplicate when connections break", async (test) => {
@@ -221,7 +278,11 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     const { topic, connect, proxy, retries, write, signal } = await setUp(test);
     const expiries = [];
     const token = async () => {
-      const issued = await admin("POST", "/tokens", { topic, key: "mine", expires_in: expiries.length === 0 ? 5 : 600 });
+      const issued = await admin("POST", "/tokens", {
+        topic,
+        key: "mine",
+        expires_in: expiries.length === 0 ? 5 : 600,
+      });
       expiries.push(Date.parse(issued.expires_at));
       return issued;
     };
@@ -254,7 +315,10 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
   it("stops at the first renewal that throws an AuthenticationError", async (test) => {
     const { topic, connect } = await setUp(test);
     let calls = 0;
-    const token = () => (calls++ === 0 ? admin("POST", "/tokens", { topic, expires_in: 4 }) : Promise.reject(new AuthenticationError("signed out")));
+    const token = () =>
+      calls++ === 0
+        ? admin("POST", "/tokens", { topic, expires_in: 4 })
+        : Promise.reject(new AuthenticationError("signed out"));
     await assert.rejects(take(connect({ token }).subscribe(topic), 1), /signed out/);
     assert.equal(calls, 2);
   });
@@ -285,7 +349,10 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     const from = subscription.position;
     await assert.rejects(take(client.subscribe(topic, { from }), 1), PositionLostError);
     const resets = [];
-    assert.deepEqual(valuesOf(await take(client.subscribe(topic, { from, onReset: (reset) => resets.push(reset) }), 2)), [3, 4]);
+    assert.deepEqual(
+      valuesOf(await take(client.subscribe(topic, { from, onReset: (reset) => resets.push(reset) }), 2)),
+      [3, 4],
+    );
     assert.deepEqual(resets, [{ reason: "out_of_range", topic, partition: 0, from: 1, to: 3 }]);
   });
 
@@ -293,7 +360,9 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     const { topic, client, create, write, signal } = await setUp(test);
     await write(["old"]);
     const resets = [];
-    const reader = collect(client.subscribe(topic, { from: "earliest", signal, onReset: (reset) => resets.push(reset.reason) }));
+    const reader = collect(
+      client.subscribe(topic, { from: "earliest", signal, onReset: (reset) => resets.push(reset.reason) }),
+    );
     await reader.has(1);
     await admin("DELETE", `~/topics/${topic}`);
     await create();
@@ -329,7 +398,7 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
       if (value === 5) setImmediate(() => (hasRun = true));
       if (hasRun) break;
       assert.ok(value < 99, "the event loop was blocked");
-      for (const endMs = Date.now() + 10; Date.now() < endMs; );
+      for (const endMs = Date.now() + 10; Date.now() < endMs;);
     }
   });
 
@@ -350,7 +419,8 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
   it("shares the partitions of a group, and takes them back", async (test) => {
     const { topic, client, write, signal } = await setUp(test, { partitions: 2 });
     const leave = new AbortController();
-    const join = (options) => collect(client.subscribe(topic, { group: `${topic}-shared`, from: "earliest", ...options }));
+    const join = (options) =>
+      collect(client.subscribe(topic, { group: `${topic}-shared`, from: "earliest", ...options }));
     const writeBoth = (value) => Promise.all([0, 1].map((partition) => write([value + partition], { partition })));
     const first = join({ signal });
     await writeBoth(0);
@@ -369,7 +439,11 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
 
   it("keeps a table current across a disconnection", async (test) => {
     const { topic, client, proxy } = await setUp(test, { configs: [{ name: "cleanup.policy", value: "compact" }] });
-    const put = (rows) => direct.produce(topic, Object.entries(rows).map(([name, value]) => ({ key: name, value })));
+    const put = (rows) =>
+      direct.produce(
+        topic,
+        Object.entries(rows).map(([name, value]) => ({ key: name, value })),
+      );
     const versions = client.table(topic);
     test.after(() => versions.return());
     const next = async () => Object.fromEntries((await versions.next()).value);
@@ -399,7 +473,11 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
       if (value === 2 && delivery_count === 1) throw new RetryJob(10);
       if (value === 3) throw new RejectJob("x".repeat(600));
     };
-    const worker = client.work(topic, topic, handler, { concurrency: 4, signal, onError: (error) => errors.push(error.message) });
+    const worker = client.work(topic, topic, handler, {
+      concurrency: 4,
+      signal,
+      onError: (error) => errors.push(error.message),
+    });
     await until(() => attempts.length === 14);
     stop.abort();
     await worker;
@@ -437,7 +515,10 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     assert.deepEqual(events, ["start 1", true, "LockLostError", "start 2"]);
   });
 
-  for (const [situation, state, lockMs] of [["no gateway responds to its renewal", "frozen", 1000], ["its connection closes long before the next renewal", "up", 3_600_000]]) {
+  for (const [situation, state, lockMs] of [
+    ["no gateway responds to its renewal", "frozen", 1000],
+    ["its connection closes long before the next renewal", "up", 3_600_000],
+  ]) {
     it(`signals a lost lock when ${situation}`, async (test) => {
       const { topic, connect, proxy, write, stop, signal } = await setUp(test);
       await write(["job"]);
@@ -464,7 +545,12 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     };
     const handler = () => (retries.length === 0 ? (proxy.state = "mute") : stop.abort());
     // The gateway ends only a subscription that has credit left, and a redelivery of the job can use some.
-    await connect({ onRetry, silenceMs: 60_000 }).work(topic, topic, handler, { concurrency: 10, lockMs: 1000, signal, onError() {} });
+    await connect({ onRetry, silenceMs: 60_000 }).work(topic, topic, handler, {
+      concurrency: 10,
+      lockMs: 1000,
+      signal,
+      onError() {},
+    });
     assert.ok(retries[0] instanceof LockLostError);
   });
 

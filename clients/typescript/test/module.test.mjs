@@ -47,20 +47,33 @@ it("rejects a record that would be stored empty or as a tombstone", async () => 
     [new FormData(), /"value" has the type FormData/],
     [new URLSearchParams("a=1"), /"value" has the type URLSearchParams/],
     [{ error: new Error("e") }, /"error" has the type Error/],
-    [new (class Order { id = 1; })(), /"value" has the type Order/],
+    [
+      new (class Order {
+        id = 1;
+      })(),
+      /"value" has the type Order/,
+    ],
     [new Float32Array(1), /"value" has the type Float32Array/],
     [{ bytes: Buffer.from("a") }, /"bytes" has the type Buffer/],
     [{ run() {} }, /"run" has the type Function/],
     [[undefined], /"0" has the type undefined/],
     [{ toJSON() {} }, /"value" has the type undefined/],
   ];
-  for (const [value, message] of cases) await assert.rejects(client.produce("t", { key: "k", value }), { name: "TypeError", message });
+  for (const [value, message] of cases)
+    await assert.rejects(client.produce("t", { key: "k", value }), { name: "TypeError", message });
   assert.equal(stringifyJson([new Date(0), null]), '["1970-01-01T00:00:00.000Z",null]');
 });
 
 it("rejects headers that would not all be stored", async () => {
   const client = new Taffrail("http://localhost:0", { timeoutMs: 0 });
-  for (const headers of [new URLSearchParams("a=1&a=2"), [["a", 1], ["a", 2]], new Set(["ab"])]) {
+  for (const headers of [
+    new URLSearchParams("a=1&a=2"),
+    [
+      ["a", 1],
+      ["a", 2],
+    ],
+    new Set(["ab"]),
+  ]) {
     await assert.rejects(client.produce("t", { value: 1, headers }), { name: "TypeError", message: /header_list/ });
   }
 });
@@ -68,13 +81,22 @@ it("rejects headers that would not all be stored", async () => {
 it("rejects invalid arguments before it connects", async () => {
   assert.throws(() => new Taffrail([]), /at least one URL/);
   assert.throws(() => new Taffrail("localhost:8080"), /invalid gateway URL localhost:8080: use http/);
-  assert.throws(() => new Taffrail("http://ada:secret@localhost"), (error) => !error.message.includes("secret"));
+  assert.throws(
+    () => new Taffrail("http://ada:secret@localhost"),
+    (error) => !error.message.includes("secret"),
+  );
   const client = new Taffrail("http://localhost:0");
   assert.throws(() => client.subscribe("t", { buffer: 0 }), /buffer is 0: use an integer from 1/);
-  await assert.rejects(client.work("t", "g", () => {}, { concurrency: 1001 }), /concurrency is 1001: use an integer from 1 to 1000/);
+  await assert.rejects(
+    client.work("t", "g", () => {}, { concurrency: 1001 }),
+    /concurrency is 1001: use an integer from 1 to 1000/,
+  );
   await assert.rejects(client.produce("t", { key: "k" }), /has no value/);
   await assert.rejects(client.produce("t", { value: Infinity }), /"value" is Infinity/);
   await assert.rejects(client.produce("../t", { value: 1 }), /invalid topic name/);
-  await assert.rejects(client.produce("t", { value: 1 }, { idempotencyKey: 0 }), /invalid idempotencyKey "0": use a string/);
+  await assert.rejects(
+    client.produce("t", { value: 1 }, { idempotencyKey: 0 }),
+    /invalid idempotencyKey "0": use a string/,
+  );
   assert.throws(() => new RetryJob(604_800_001), /delayMs is 604800001: use an integer from 0 to 604800000/);
 });

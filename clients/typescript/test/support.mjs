@@ -48,7 +48,10 @@ export async function proxyTo(url, test) {
   const server = createServer({ noDelay: true }, (client) => {
     if (proxy.state === "down") return void client.destroy();
     const gateway = connect({ port: target.port, host: target.hostname, noDelay: true });
-    for (const [from, to, log] of [[client, gateway, "sent"], [gateway, client, "received"]]) {
+    for (const [from, to, log] of [
+      [client, gateway, "sent"],
+      [gateway, client, "received"],
+    ]) {
       sockets.add(from);
       from.on("error", () => {}).on("close", () => proxy.state === "frozen" || to.end());
       from.on("data", (bytes) => {

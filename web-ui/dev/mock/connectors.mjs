@@ -11,18 +11,42 @@ Caused by: java.nio.file.NoSuchFileException: /archive/orders.txt
 `;
 
 const task = (id, state = "RUNNING", trace = null) => ({ id, state, worker: WORKERS[id % WORKERS.length], trace });
-const connector = (name, type, plugin, state, tasks) => ({ name, type, plugin, state, worker: WORKERS[0], trace: null, tasks });
+const connector = (name, type, plugin, state, tasks) => ({
+  name,
+  type,
+  plugin,
+  state,
+  worker: WORKERS[0],
+  trace: null,
+  tasks,
+});
 
 const known = [
-  connector("customers-from-postgres", "source", "io.debezium.connector.postgresql.PostgresConnector", "RUNNING", [task(0)]),
-  connector("orders-archive", "sink", "org.apache.kafka.connect.file.FileStreamSinkConnector", "RUNNING", [task(0), task(1, "FAILED", TRACE), task(2)]),
-  connector("payments-to-search", "sink", "io.aiven.kafka.connect.opensearch.OpensearchSinkConnector", "PAUSED", [task(0, "PAUSED"), task(1, "PAUSED")]),
+  connector("customers-from-postgres", "source", "io.debezium.connector.postgresql.PostgresConnector", "RUNNING", [
+    task(0),
+  ]),
+  connector("orders-archive", "sink", "org.apache.kafka.connect.file.FileStreamSinkConnector", "RUNNING", [
+    task(0),
+    task(1, "FAILED", TRACE),
+    task(2),
+  ]),
+  connector("payments-to-search", "sink", "io.aiven.kafka.connect.opensearch.OpensearchSinkConnector", "PAUSED", [
+    task(0, "PAUSED"),
+    task(1, "PAUSED"),
+  ]),
 ];
 
 export const connectors = () => ({
   clusters: [
     { id: 0, address: "http://connect:8083", problem: null, total: known.length, connectors: known },
-    { id: 1, address: "http://connect-lab:8083", problem: "no Kafka Connect worker is responding at http://connect-lab:8083: check that it is running and that this gateway can reach it", total: 0, connectors: [] },
+    {
+      id: 1,
+      address: "http://connect-lab:8083",
+      problem:
+        "no Kafka Connect worker is responding at http://connect-lab:8083: check that it is running and that this gateway can reach it",
+      total: 0,
+      connectors: [],
+    },
   ],
 });
 

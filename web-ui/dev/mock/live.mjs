@@ -21,7 +21,9 @@ const reads = {
 /** The merge patch (RFC 7396) from `before` to `after`; undefined if they are equal. */
 export function difference(before, after) {
   if (JSON.stringify(before) === JSON.stringify(after)) return undefined;
-  const areObjects = [before, after].every((value) => typeof value === "object" && value !== null && !Array.isArray(value));
+  const areObjects = [before, after].every(
+    (value) => typeof value === "object" && value !== null && !Array.isArray(value),
+  );
   if (!areObjects) return after;
   const patch = {};
   for (const name of new Set([...Object.keys(before), ...Object.keys(after)])) {
@@ -37,7 +39,13 @@ function news(subscription) {
     const last = reads.series({ ...params });
     if (last.endMs === held.endMs) return null;
     subscription.held = last;
-    return { type: "append", data: { endMs: last.endMs, values: Object.fromEntries(Object.entries(last.series).map(([name, values]) => [name, values.at(-1)])) } };
+    return {
+      type: "append",
+      data: {
+        endMs: last.endMs,
+        values: Object.fromEntries(Object.entries(last.series).map(([name, values]) => [name, values.at(-1)])),
+      },
+    };
   }
   const now = reads[channel](params);
   if (channel === "events") {
@@ -59,7 +67,12 @@ export function liveServer() {
       const { op, id, channel, params = {} } = JSON.parse(text);
       if (op === "unsubscribe") return void subscriptions.delete(id);
       const held = reads[channel]?.(params);
-      if (!held) return say({ id, type: "error", problem: { title: "Not found", status: 404, detail: `there is no ${channel} ${params.name ?? ""}` } });
+      if (!held)
+        return say({
+          id,
+          type: "error",
+          problem: { title: "Not found", status: 404, detail: `there is no ${channel} ${params.name ?? ""}` },
+        });
       subscriptions.set(id, { channel, params, held, seq: 0 });
       say({ id, seq: 0, type: "snapshot", data: held });
     });

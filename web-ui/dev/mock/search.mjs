@@ -13,16 +13,26 @@ function fits(record, expression) {
   if (expression.startsWith("key=")) return decodedText(record.key) === expression.slice("key=".length);
   const field = /^\/([^=<>!]+)=(.*)$/.exec(expression);
   const value = decodedText(record.value);
-  if (field !== null) return value.includes(`"${field[1].split("/").at(-1)}":${field[2]}`) || value.includes(`"${field[1].split("/").at(-1)}":"${field[2]}"`);
-  return `${decodedText(record.key)} ${value} ${JSON.stringify(record.headers)}`.toLowerCase().includes(expression.replaceAll('"', "").toLowerCase());
+  if (field !== null)
+    return (
+      value.includes(`"${field[1].split("/").at(-1)}":${field[2]}`) ||
+      value.includes(`"${field[1].split("/").at(-1)}":"${field[2]}"`)
+    );
+  return `${decodedText(record.key)} ${value} ${JSON.stringify(record.headers)}`
+    .toLowerCase()
+    .includes(expression.replaceAll('"', "").toLowerCase());
 }
 
 export function search(topic, query, response) {
   const expressions = query.getAll("search");
-  const unclear = expressions.find((each) => HALF_CONDITION.test(each) && !/^(key|key_prefix|header\.[^=]+)=./.test(each));
+  const unclear = expressions.find(
+    (each) => HALF_CONDITION.test(each) && !/^(key|key_prefix|header\.[^=]+)=./.test(each),
+  );
   if (unclear !== undefined) {
     const detail = `search=${unclear} is not a valid condition: use /${unclear} for a field of the value, or "${unclear}" in quotes for the text`;
-    return void response.writeHead(400, { "Content-Type": "application/problem+json" }).end(JSON.stringify({ title: "Bad request", status: 400, detail }));
+    return void response
+      .writeHead(400, { "Content-Type": "application/problem+json" })
+      .end(JSON.stringify({ title: "Bad request", status: 400, detail }));
   }
   response.writeHead(200, { "Content-Type": "text/event-stream" });
   const say = (event, data) => response.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`);
@@ -44,7 +54,14 @@ export function search(topic, query, response) {
       found += 1;
       say("record", encoded(record, query));
     }
-    const progress = { records, total: total - place, bytes: records * 190, found, next: `${topic}:${partitions.map((id) => `${id}=${place + records}`).join(",")}`, partitions: partitions.map(Number) };
+    const progress = {
+      records,
+      total: total - place,
+      bytes: records * 190,
+      found,
+      next: `${topic}:${partitions.map((id) => `${id}=${place + records}`).join(",")}`,
+      partitions: partitions.map(Number),
+    };
     if (found < limit && records < total - place) return say("progress", progress);
     clearInterval(timer);
     say("done", { ...progress, reason: found < limit ? "end" : "limit" });

@@ -19,12 +19,20 @@ const attempt = (name, offset) => ({
   offset,
   duration_ms: 12,
   error: null,
-  ...(name === "billing" ? { outcome: "delivered", status: 204, response: "" } : { outcome: "overloaded", status: 503, response: "no healthy upstream" }),
+  ...(name === "billing"
+    ? { outcome: "delivered", status: 204, response: "" }
+    : { outcome: "overloaded", status: 503, response: "no healthy upstream" }),
 });
 
 /** The response to a request under /topics/{topic}/webhooks. */
 export function webhooks([name, operation]) {
   if (operation === "test") return attempt(name, null);
-  if (operation === "attempts") return { attempts: Array.from({ length: 12 }, (_, age) => attempt(name, 48_210 - age)) };
-  return { webhooks: [webhook("billing", "active", null, 0), webhook("shipping", "probing", "the endpoint returned status 503", 1_204)] };
+  if (operation === "attempts")
+    return { attempts: Array.from({ length: 12 }, (_, age) => attempt(name, 48_210 - age)) };
+  return {
+    webhooks: [
+      webhook("billing", "active", null, 0),
+      webhook("shipping", "probing", "the endpoint returned status 503", 1_204),
+    ],
+  };
 }

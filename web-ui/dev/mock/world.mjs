@@ -4,7 +4,20 @@
 const START_MS = Date.UTC(2026, 10, 21, 9, 30, 0);
 const TOPICS = 2_400;
 const GROUPS = 180;
-const DOMAINS = ["orders", "payments", "inventory", "shipping", "billing", "catalog", "search", "sessions", "clicks", "audit", "notifications", "pricing"];
+const DOMAINS = [
+  "orders",
+  "payments",
+  "inventory",
+  "shipping",
+  "billing",
+  "catalog",
+  "search",
+  "sessions",
+  "clicks",
+  "audit",
+  "notifications",
+  "pricing",
+];
 const KINDS = ["events", "commands", "changelog", "dlq", "snapshots", "enriched", "raw"];
 const TEAMS = ["warehouse", "fraud", "mailer", "indexer", "reporting", "ledger", "ml-features", "exporter"];
 
@@ -21,7 +34,8 @@ export function chance(...words) {
 /** A rate that fluctuates around its mean like real traffic, with occasional short bursts. */
 export function rate(name, mean, atMs) {
   const second = Math.floor(atMs / 1000);
-  const slow = Math.sin(second / 173 + chance(name, "phase") * 6.3) * 0.18 + Math.sin(second / 41 + chance(name) * 6.3) * 0.09;
+  const slow =
+    Math.sin(second / 173 + chance(name, "phase") * 6.3) * 0.18 + Math.sin(second / 41 + chance(name) * 6.3) * 0.09;
   const noise = (chance(name, second) - 0.5) * 0.12;
   const burst = chance(name, Math.floor(second / 60)) > 0.94 ? 0.5 : 0;
   return Math.max(0, mean * (1 + slow + noise + burst));
@@ -36,7 +50,11 @@ const deleted = new Set();
 const settings = new Map();
 const moves = new Map();
 
-export const brokers = ["1", "2", "3", "4", "5"].map((id, index) => ({ id, host: `broker-${id}.lab`, rack: ["north", "south", "east"][index % 3] }));
+export const brokers = ["1", "2", "3", "4", "5"].map((id, index) => ({
+  id,
+  host: `broker-${id}.lab`,
+  rack: ["north", "south", "east"][index % 3],
+}));
 /** The changes to the mock since it started. Created topics have only the records that were sent to them. */
 export const changed = { draining, deleted, settings, moves, made: [], sent: new Map() };
 
@@ -74,19 +92,53 @@ export function topic(name) {
     retentionMs: chance(name, "r") > 0.9 ? -1 : 604_800_000,
     retentionBytes: -1,
     cleanupPolicy: name.includes("changelog") || name.startsWith("__") ? "compact" : "delete",
-    worstLag: isBusy || hasLag ? { group: isBusy ? "billing" : groupNames()[Math.floor(chance(name) * GROUPS)], records: String(Math.round(isBusy ? rate("lag", 84_000, nowMs()) : chance(name, "l") * 900)), seconds: isBusy ? Math.round(rate("lag", 42, nowMs())) : Math.round(chance(name, "ls") * 40) / 10 } : null,
+    worstLag:
+      isBusy || hasLag
+        ? {
+            group: isBusy ? "billing" : groupNames()[Math.floor(chance(name) * GROUPS)],
+            records: String(Math.round(isBusy ? rate("lag", 84_000, nowMs()) : chance(name, "l") * 900)),
+            seconds: isBusy ? Math.round(rate("lag", 42, nowMs())) : Math.round(chance(name, "ls") * 40) / 10,
+          }
+        : null,
   };
 }
 
 function madeTopic(name) {
   const sizeBytes = JSON.stringify(changed.sent.get(name) ?? []).length;
-  return { name, id: name, internal: false, partitions: 1, replicationFactor: 3, underReplicated: 0, offline: 0, sizeBytes, recordsInPerS: 0, bytesInPerS: 0, retentionMs: 604_800_000, retentionBytes: -1, cleanupPolicy: "delete", worstLag: null };
+  return {
+    name,
+    id: name,
+    internal: false,
+    partitions: 1,
+    replicationFactor: 3,
+    underReplicated: 0,
+    offline: 0,
+    sizeBytes,
+    recordsInPerS: 0,
+    bytesInPerS: 0,
+    retentionMs: 604_800_000,
+    retentionBytes: -1,
+    cleanupPolicy: "delete",
+    worstLag: null,
+  };
 }
 
 export function partitionsOf(name) {
   if (changed.made.includes(name)) {
     const endOffset = String((changed.sent.get(name) ?? []).length);
-    return { 0: { leader: 1, leaderEpoch: 0, replicas: [1, 2, 3], isr: [1, 2, 3], elr: [], startOffset: "0", endOffset, sizeBytes: madeTopic(name).sizeBytes, replicaLag: { 2: { records: "0", seconds: 0 }, 3: { records: "0", seconds: 0 } } } };
+    return {
+      0: {
+        leader: 1,
+        leaderEpoch: 0,
+        replicas: [1, 2, 3],
+        isr: [1, 2, 3],
+        elr: [],
+        startOffset: "0",
+        endOffset,
+        sizeBytes: madeTopic(name).sizeBytes,
+        replicaLag: { 2: { records: "0", seconds: 0 }, 3: { records: "0", seconds: 0 } },
+      },
+    };
   }
   const about = topic(name);
   const byId = {};
@@ -98,7 +150,9 @@ export function partitionsOf(name) {
     const moved = moves.get(`${name}-${id}`);
     if (moved) replicas = moved;
     const leader = replicas.find((replica) => !draining.has(String(replica)));
-    const end = BigInt(Math.floor(chance(name, id) * 9e9)) + BigInt(second % 1_000_000) * BigInt(Math.max(1, Math.round(about.recordsInPerS / about.partitions)));
+    const end =
+      BigInt(Math.floor(chance(name, id) * 9e9)) +
+      BigInt(second % 1_000_000) * BigInt(Math.max(1, Math.round(about.recordsInPerS / about.partitions)));
     byId[id] = {
       leader: leader ?? null,
       leaderEpoch: 3 + Math.floor(chance(name, id, "epoch") * 9),
@@ -110,8 +164,18 @@ export function partitionsOf(name) {
       sizeBytes: Math.round((about.sizeBytes / about.partitions) * (0.6 + 0.8 * chance(name, id, "s"))),
       replicaLag: Object.fromEntries(
         replicas.map((replica, index) => {
-          const records = replica === leader ? 0 : isBehind && index === 2 ? 48_210 + (second % 60) * 130 : chance(name, id, replica, second) > 0.82 ? Math.ceil(chance(name, id, replica) * 60) : 0;
-          return [replica, { records: String(records), seconds: isBehind && index === 2 ? 19.4 : records > 0 ? 0.1 : 0 }];
+          const records =
+            replica === leader
+              ? 0
+              : isBehind && index === 2
+                ? 48_210 + (second % 60) * 130
+                : chance(name, id, replica, second) > 0.82
+                  ? Math.ceil(chance(name, id, replica) * 60)
+                  : 0;
+          return [
+            replica,
+            { records: String(records), seconds: isBehind && index === 2 ? 19.4 : records > 0 ? 0.1 : 0 },
+          ];
         }),
       ),
       compaction: about.cleanupPolicy.includes("compact") ? compaction(name, id) : null,
@@ -123,10 +187,23 @@ export function partitionsOf(name) {
 function compaction(name, id) {
   const cleanBytes = Math.round(4e7 * (0.2 + chance(name, id, "clean")));
   const dirtyBytes = Math.round(cleanBytes * chance(name, id, "dirty"));
-  return { cleanBytes, dirtyBytes, compactedMs: nowMs() - Math.round(9e6 * chance(name, id, "when")), savedBytes: 30 * cleanBytes, failure: null };
+  return {
+    cleanBytes,
+    dirtyBytes,
+    compactedMs: nowMs() - Math.round(9e6 * chance(name, id, "when")),
+    savedBytes: 30 * cleanBytes,
+    failure: null,
+  };
 }
 
-const GROUP_NAMES = ["billing", ...Array.from({ length: GROUPS - 1 }, (_, index) => `${TEAMS[index % TEAMS.length]}-${DOMAINS[Math.floor(index / TEAMS.length) % DOMAINS.length]}${index >= 96 ? "-b" : ""}`)];
+const GROUP_NAMES = [
+  "billing",
+  ...Array.from(
+    { length: GROUPS - 1 },
+    (_, index) =>
+      `${TEAMS[index % TEAMS.length]}-${DOMAINS[Math.floor(index / TEAMS.length) % DOMAINS.length]}${index >= 96 ? "-b" : ""}`,
+  ),
+];
 
 export function groupNames() {
   return GROUP_NAMES.filter((name) => !deleted.has(`group ${name}`));
@@ -134,7 +211,9 @@ export function groupNames() {
 
 export function group(name) {
   const isBilling = name === "billing";
-  const state = isBilling ? "STABLE" : ["STABLE", "STABLE", "STABLE", "STABLE", "EMPTY", "STABLE", "RECONCILING"][Math.floor(chance(name, "state") * 7)];
+  const state = isBilling
+    ? "STABLE"
+    : ["STABLE", "STABLE", "STABLE", "STABLE", "EMPTY", "STABLE", "RECONCILING"][Math.floor(chance(name, "state") * 7)];
   const seconds = isBilling ? rate("lag", 42, nowMs()) : chance(name, "sec") ** 4 * 9;
   return {
     group: name,
@@ -152,7 +231,12 @@ export function groupDetail(name) {
   const about = group(name);
   const members = {};
   for (let index = 0; index < about.members; index += 1) {
-    members[`${name}-${index}-${Math.floor(chance(name, index) * 0xffffff).toString(16)}`] = { clientId: `${name}-${index}`, host: `10.2.4.${10 + index}`, instanceId: null, assigned: {} };
+    members[`${name}-${index}-${Math.floor(chance(name, index) * 0xffffff).toString(16)}`] = {
+      clientId: `${name}-${index}`,
+      host: `10.2.4.${10 + index}`,
+      instanceId: null,
+      assigned: {},
+    };
   }
   const ids = Object.keys(members);
   const partitions = about.topics.flatMap((topicName) =>
@@ -174,17 +258,30 @@ export function groupDetail(name) {
       };
     }),
   );
-  return { ...about, epoch: 14, assignor: about.protocol === "consumer" ? "uniform" : "range", members, partitions, lagRecords: undefined, lagSeconds: undefined, topics: undefined };
+  return {
+    ...about,
+    epoch: 14,
+    assignor: about.protocol === "consumer" ? "uniform" : "range",
+    members,
+    partitions,
+    lagRecords: undefined,
+    lagSeconds: undefined,
+    topics: undefined,
+  };
 }
 
 export function nodes() {
   const at = nowMs();
-  const controllers = Object.fromEntries([1, 2, 3].map((id) => [id, { host: `controller-${id}.lab`, port: 9_093, leader: id === 2, term: 7, up: true }]));
+  const controllers = Object.fromEntries(
+    [1, 2, 3].map((id) => [id, { host: `controller-${id}.lab`, port: 9_093, leader: id === 2, term: 7, up: true }]),
+  );
   const brokerNodes = Object.fromEntries(
     brokers.map(({ id, host, rack }) => [
       id,
       {
-        host, port: 9_092, rack,
+        host,
+        port: 9_092,
+        rack,
         state: draining.has(id) ? "draining" : brokerStates[id] === "draining" ? "up" : brokerStates[id],
         epoch: 118 + Number(id),
         leaders: draining.has(id) ? 0 : 2_700 + Math.floor(chance(id, "leaders") * 400),
@@ -198,7 +295,18 @@ export function nodes() {
     ]),
   );
   const gateways = Object.fromEntries(
-    [101, 102].map((id) => [id, { host: `gateway-${id}.lab`, port: 9_094, httpUrl: `http://gateway-${id}.lab:8080`, up: true, coordinates: 25, bytesInPerS: Math.round(rate(`gw${id}`, 1.2e6, at)), bytesOutPerS: Math.round(rate(`gwo${id}`, 3.3e6, at)) }]),
+    [101, 102].map((id) => [
+      id,
+      {
+        host: `gateway-${id}.lab`,
+        port: 9_094,
+        httpUrl: `http://gateway-${id}.lab:8080`,
+        up: true,
+        coordinates: 25,
+        bytesInPerS: Math.round(rate(`gw${id}`, 1.2e6, at)),
+        bytesOutPerS: Math.round(rate(`gwo${id}`, 3.3e6, at)),
+      },
+    ]),
   );
   return { controllers, brokers: brokerNodes, gateways };
 }
@@ -206,5 +314,12 @@ export function nodes() {
 function disks(id) {
   const used = 0.36 + 0.2 * chance(id, "disk") + (id === "3" ? 0.34 : 0);
   const totalBytes = 2e12;
-  return { "/data/a": { totalBytes, usableBytes: Math.round(totalBytes * (1 - used)), logBytes: Math.round(totalBytes * used * 0.94), offline: false } };
+  return {
+    "/data/a": {
+      totalBytes,
+      usableBytes: Math.round(totalBytes * (1 - used)),
+      logBytes: Math.round(totalBytes * used * 0.94),
+      offline: false,
+    },
+  };
 }

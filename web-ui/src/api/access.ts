@@ -65,36 +65,93 @@ const listing = async <T>(path: string): Promise<T[]> => (await getJson<Listing<
 export const usersOf = (clusterId: string) => listing<User>(within(clusterId, "users"));
 export const aclsOf = (clusterId: string) => listing<Acl>(within(clusterId, "acls"));
 export const keysOf = (clusterId: string) => listing<ApiKey>(within(clusterId, "api-keys"));
-export const keysOfUser = (clusterId: string, user: string) => listing<ApiKey>(`${within(clusterId, "api-keys")}?${new URLSearchParams({ user }).toString()}`);
+export const keysOfUser = (clusterId: string, user: string) =>
+  listing<ApiKey>(`${within(clusterId, "api-keys")}?${new URLSearchParams({ user }).toString()}`);
 export const userGroupsOf = (clusterId: string) => listing<UserGroup>(within(clusterId, "user-groups"));
 export const quotasOf = (clusterId: string) => listing<Quota>(within(clusterId, "quotas"));
 
-export const addUser = (clusterId: string, user: string, password: string): Change => ({ method: "PUT", path: `${within(clusterId, "users", user)}?create_only=true`, body: { password }, isPlanned: true });
-export const changeOwnPassword = (clusterId: string, current: string, password: string): Change => ({ method: "POST", path: within(clusterId, "account", "password"), body: { current_password: current, password } });
-export const setPassword = (clusterId: string, user: string, password: string): Change => ({ method: "PUT", path: within(clusterId, "users", user), body: { password }, isPlanned: true });
-export const deleteUser = (clusterId: string, user: string): Change => ({ method: "DELETE", path: within(clusterId, "users", user), isPlanned: true });
+export const addUser = (clusterId: string, user: string, password: string): Change => ({
+  method: "PUT",
+  path: `${within(clusterId, "users", user)}?create_only=true`,
+  body: { password },
+  isPlanned: true,
+});
+export const changeOwnPassword = (clusterId: string, current: string, password: string): Change => ({
+  method: "POST",
+  path: within(clusterId, "account", "password"),
+  body: { current_password: current, password },
+});
+export const setPassword = (clusterId: string, user: string, password: string): Change => ({
+  method: "PUT",
+  path: within(clusterId, "users", user),
+  body: { password },
+  isPlanned: true,
+});
+export const deleteUser = (clusterId: string, user: string): Change => ({
+  method: "DELETE",
+  path: within(clusterId, "users", user),
+  isPlanned: true,
+});
 
-export const addMember = (clusterId: string, group: string, user: string): Change => ({ method: "PUT", path: within(clusterId, "user-groups", group, "members", user) });
-export const removeMember = (clusterId: string, group: string, user: string): Change => ({ method: "DELETE", path: within(clusterId, "user-groups", group, "members", user), isPlanned: true });
+export const addMember = (clusterId: string, group: string, user: string): Change => ({
+  method: "PUT",
+  path: within(clusterId, "user-groups", group, "members", user),
+});
+export const removeMember = (clusterId: string, group: string, user: string): Change => ({
+  method: "DELETE",
+  path: within(clusterId, "user-groups", group, "members", user),
+  isPlanned: true,
+});
 
 /** A null value removes the quota. */
-export const setQuota = (clusterId: string, entity: QuotaEntity, name: string, value: number | null): Change => ({ method: "POST", path: within(clusterId, "quotas:alter"), body: { ...entity, quotas: { [name]: value } }, isPlanned: true });
+export const setQuota = (clusterId: string, entity: QuotaEntity, name: string, value: number | null): Change => ({
+  method: "POST",
+  path: within(clusterId, "quotas:alter"),
+  body: { ...entity, quotas: { [name]: value } },
+  isPlanned: true,
+});
 
-export const addAcls = (clusterId: string, acls: Acl[]): Change => ({ method: "POST", path: within(clusterId, "acls:batch"), body: { data: acls } });
+export const addAcls = (clusterId: string, acls: Acl[]): Change => ({
+  method: "POST",
+  path: within(clusterId, "acls:batch"),
+  body: { data: acls },
+});
 
 export const removeAcl = (clusterId: string, acl: Acl): Change => {
   const { resource_type, resource_name, pattern_type, principal, host, operation, permission } = acl;
-  const query = new URLSearchParams({ resource_type, resource_name, pattern_type, principal, host, operation, permission });
+  const query = new URLSearchParams({
+    resource_type,
+    resource_name,
+    pattern_type,
+    principal,
+    host,
+    operation,
+    permission,
+  });
   return { method: "DELETE", path: `${within(clusterId, "acls")}?${query.toString()}`, isPlanned: true };
 };
 
 export const createKey = (clusterId: string, user: string, label: string, expiresAt: string | null): Change => ({
   method: "POST",
   path: within(clusterId, "api-keys"),
-  body: { user_name: user, ...(label === "" ? {} : { label }), ...(expiresAt === null ? {} : { expires_at: expiresAt }) },
+  body: {
+    user_name: user,
+    ...(label === "" ? {} : { label }),
+    ...(expiresAt === null ? {} : { expires_at: expiresAt }),
+  },
 });
-export const deleteKey = (clusterId: string, id: string): Change => ({ method: "DELETE", path: within(clusterId, "api-keys", id), isPlanned: true });
+export const deleteKey = (clusterId: string, id: string): Change => ({
+  method: "DELETE",
+  path: within(clusterId, "api-keys", id),
+  isPlanned: true,
+});
 
 /** Whether a user is authorized for an operation, and why. */
-export const verdictOn = (user: string, operation: Operation, type: ResourceType, name: string, host = "127.0.0.1"): Promise<Verdict> =>
+export const verdictOn = (
+  user: string,
+  operation: Operation,
+  type: ResourceType,
+  name: string,
+  host = "127.0.0.1",
+): Promise<Verdict> =>
   getJson<Verdict>(`/ui/v1/access?${new URLSearchParams({ user, operation, type, name, host }).toString()}`);

@@ -68,14 +68,22 @@ export const changeSetting = (clusterId: string, topic: string, name: string, va
   isPlanned: true,
 });
 
-export const createTopic = (clusterId: string, name: string, partitions: number | null, replication: number | null, settings: Record<string, string> = {}): Change => ({
+export const createTopic = (
+  clusterId: string,
+  name: string,
+  partitions: number | null,
+  replication: number | null,
+  settings: Record<string, string> = {},
+): Change => ({
   method: "POST",
   path: within(clusterId, "topics"),
   body: {
     topic_name: name,
     ...(partitions === null ? {} : { partitions_count: partitions }),
     ...(replication === null ? {} : { replication_factor: replication }),
-    ...(Object.keys(settings).length === 0 ? {} : { configs: Object.entries(settings).map(([setting, value]) => ({ name: setting, value })) }),
+    ...(Object.keys(settings).length === 0
+      ? {}
+      : { configs: Object.entries(settings).map(([setting, value]) => ({ name: setting, value })) }),
   },
 });
 
@@ -92,10 +100,23 @@ export const deleteTopic = (clusterId: string, topic: string): Change => ({
   isPlanned: true,
 });
 
-export const resetOffsets = (clusterId: string, group: string, to: string, topics: string[], only?: { topic: string; partition: number }): Change => ({
+export const resetOffsets = (
+  clusterId: string,
+  group: string,
+  to: string,
+  topics: string[],
+  only?: { topic: string; partition: number },
+): Change => ({
   method: "POST",
   path: within(clusterId, "consumer-groups", group, "offsets:reset"),
-  body: { to, ...(only !== undefined ? { partitions: [{ topic_name: only.topic, partition_id: only.partition }] } : topics.length === 0 ? {} : { topics }) },
+  body: {
+    to,
+    ...(only !== undefined
+      ? { partitions: [{ topic_name: only.topic, partition_id: only.partition }] }
+      : topics.length === 0
+        ? {}
+        : { topics }),
+  },
   isPlanned: true,
 });
 
@@ -106,9 +127,15 @@ export const deleteGroup = (clusterId: string, group: string): Change => ({
 });
 
 /** A hanging transaction is aborted in its partition, because no coordinator knows its id. */
-export const abortTransaction = (clusterId: string, { id, producerId, partitions: [held] }: OpenTransaction): Change => ({
+export const abortTransaction = (
+  clusterId: string,
+  { id, producerId, partitions: [held] }: OpenTransaction,
+): Change => ({
   method: "DELETE",
-  path: id == null && held !== undefined ? within(clusterId, "topics", held.topic, "partitions", held.partition, "transactions", producerId) : within(clusterId, "transactions", id ?? ""),
+  path:
+    id == null && held !== undefined
+      ? within(clusterId, "topics", held.topic, "partitions", held.partition, "transactions", producerId)
+      : within(clusterId, "transactions", id ?? ""),
   isPlanned: true,
 });
 
@@ -135,19 +162,22 @@ export const reassign = (clusterId: string, moves: Move[]): Change => ({
 export const reassignments = async (clusterId: string): Promise<Reassignment[]> =>
   (await getJson<Listing<Reassignment>>(within(clusterId, "topics", "-", "partitions", "-", "reassignment"))).data;
 
-export const carryOut = <T = unknown>({ method, path, body, text, headers }: Change): Promise<T> => send<T>(method, path, text === undefined ? body : new File([text], "text"), undefined, headers);
+export const carryOut = <T = unknown>({ method, path, body, text, headers }: Change): Promise<T> =>
+  send<T>(method, path, text === undefined ? body : new File([text], "text"), undefined, headers);
 
 /** A GET request as a command. */
 export const readAsCurl = (path: string, origin: string): ShellCommand => shellCommand("curl", origin + path);
 
 /** The same change as a command, for a terminal or a runbook. */
 export function asCurl(change: Change, origin: string): ShellCommand {
-  if (change.body instanceof File && change.method === "PUT") return shellCommand("curl", "-T", change.body.name, origin + change.path);
+  if (change.body instanceof File && change.method === "PUT")
+    return shellCommand("curl", "-T", change.body.name, origin + change.path);
   const words = ["curl"];
   if (change.method !== "POST" || change.body === undefined) words.push("-X", change.method);
   for (const [name, value] of Object.entries(change.headers ?? {})) words.push("-H", `${name}: ${value}`);
   if (change.text !== undefined) words.push(...curlData(change.text, "--data-binary"));
   if (change.body instanceof File) words.push("--data-binary", `@${change.body.name}`);
-  else if (change.body !== undefined) words.push("-H", "Content-Type: application/json", ...curlData(JSON.stringify(change.body)));
+  else if (change.body !== undefined)
+    words.push("-H", "Content-Type: application/json", ...curlData(JSON.stringify(change.body)));
   return shellCommand(...words, origin + change.path);
 }

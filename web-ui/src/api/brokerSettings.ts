@@ -21,9 +21,17 @@ export const brokerSettings = async (clusterId: string, broker: string | undefin
 /**
  * @param broker undefined for all brokers; a null value removes the override
  */
-export const changeBrokerSetting = (clusterId: string, broker: string | undefined, name: string, value: string | null): Change => ({
+export const changeBrokerSetting = (
+  clusterId: string,
+  broker: string | undefined,
+  name: string,
+  value: string | null,
+): Change => ({
   method: "POST",
-  path: broker === undefined ? within(clusterId, "broker-configs:alter") : within(clusterId, "brokers", broker, "configs:alter"),
+  path:
+    broker === undefined
+      ? within(clusterId, "broker-configs:alter")
+      : within(clusterId, "brokers", broker, "configs:alter"),
   body: { data: [value === null ? { name, operation: "DELETE" } : { name, value, operation: "SET" }] },
   isPlanned: true,
 });

@@ -37,7 +37,8 @@ export type ConnectorChange = "PAUSE" | "RESUME" | "RESTART" | "RESTART_FAILED";
 const PATH = "/ui/v1/connectors";
 export const CONNECTORS_KEY = ["connectors"];
 
-export const readConnectors = async (signal: AbortSignal): Promise<ConnectCluster[]> => (await getJson<{ clusters: ConnectCluster[] }>(PATH, signal)).clusters;
+export const readConnectors = async (signal: AbortSignal): Promise<ConnectCluster[]> =>
+  (await getJson<{ clusters: ConnectCluster[] }>(PATH, signal)).clusters;
 
 export const changeConnector = (cluster: number, connector: string, change: ConnectorChange): Change => ({
   method: "POST",
@@ -50,7 +51,8 @@ export interface ConnectorPlugin {
   type: string;
 }
 
-export const readPlugins = async (cluster: number, signal: AbortSignal): Promise<ConnectorPlugin[]> => (await getJson<{ plugins: ConnectorPlugin[] }>(`${PATH}/${cluster}/plugins`, signal)).plugins;
+export const readPlugins = async (cluster: number, signal: AbortSignal): Promise<ConnectorPlugin[]> =>
+  (await getJson<{ plugins: ConnectorPlugin[] }>(`${PATH}/${cluster}/plugins`, signal)).plugins;
 
 export const createConnector = (cluster: number, connector: string, config: Record<string, string>): Change => ({
   method: "POST",

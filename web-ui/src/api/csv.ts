@@ -5,7 +5,18 @@ import { sendForText } from "./http";
 import type { Language } from "./schemas";
 
 /** The query parameters of an import, and the file's `encoding`. An empty option is detected. */
-export type CsvOptions = Record<"key_column" | "infer_types" | "separator" | "header_line" | "decimal" | "date_order" | "time_zone" | "pad_rows" | "encoding", string>;
+export type CsvOptions = Record<
+  | "key_column"
+  | "infer_types"
+  | "separator"
+  | "header_line"
+  | "decimal"
+  | "date_order"
+  | "time_zone"
+  | "pad_rows"
+  | "encoding",
+  string
+>;
 
 export interface CsvColumn {
   name: string;
@@ -33,14 +44,26 @@ export interface CsvPreview {
 
 export function importCsv(topic: string, file: File, { encoding, ...options }: CsvOptions): Change {
   const query = new URLSearchParams([["mode", "csv"], ...Object.entries(options).filter(([, value]) => value !== "")]);
-  return { method: "POST", path: `/topics/${encodeURIComponent(topic)}/records?${query}`, body: file, headers: { "Content-Type": encoding === "" ? "text/csv" : `text/csv; charset=${encoding}` } };
+  return {
+    method: "POST",
+    path: `/topics/${encodeURIComponent(topic)}/records?${query}`,
+    body: file,
+    headers: { "Content-Type": encoding === "" ? "text/csv" : `text/csv; charset=${encoding}` },
+  };
 }
 
 function parseRecord(source: string): PreviewedRecord {
-  return Object.fromEntries(membersOf(source).map(([name, text]) => [name, name === "value" ? text : JSON.parse(text)])) as PreviewedRecord;
+  return Object.fromEntries(
+    membersOf(source).map(([name, text]) => [name, name === "value" ? text : JSON.parse(text)]),
+  ) as PreviewedRecord;
 }
 
 export async function previewCsv({ method, path, body, headers }: Change, signal: AbortSignal): Promise<CsvPreview> {
   const fields = membersOf(await sendForText(method, `${path}&dry_run=true`, body, signal, headers));
-  return Object.fromEntries(fields.map(([name, source]) => [name, name === "records" ? elementsOf(source).map(parseRecord) : JSON.parse(source)])) as CsvPreview;
+  return Object.fromEntries(
+    fields.map(([name, source]) => [
+      name,
+      name === "records" ? elementsOf(source).map(parseRecord) : JSON.parse(source),
+    ]),
+  ) as CsvPreview;
 }

@@ -29,7 +29,11 @@ function eventOf(block: string): StreamEvent | null {
   return data.length === 0 ? null : { event, data: data.join("\n") };
 }
 
-export async function readEvents(path: string, onEvents: (events: StreamEvent[]) => void, signal: AbortSignal): Promise<void> {
+export async function readEvents(
+  path: string,
+  onEvents: (events: StreamEvent[]) => void,
+  signal: AbortSignal,
+): Promise<void> {
   const response = await fetch(prefix + path, { headers: { Accept: "text/event-stream" }, signal });
   if (!response.ok || response.body === null) throw new Refused(await problemOf(response));
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();

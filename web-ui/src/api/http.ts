@@ -11,11 +11,14 @@ export class Refused extends Error {
 
 /** Describes any failure for the user. */
 export function problemFrom(failure: unknown): Problem {
-  return failure instanceof Refused ? failure.problem : { title: "Request failed", status: 0, detail: failure instanceof Error ? failure.message : String(failure) };
+  return failure instanceof Refused
+    ? failure.problem
+    : { title: "Request failed", status: 0, detail: failure instanceof Error ? failure.message : String(failure) };
 }
 
 /** Whether repeating the request cannot help, as for a deleted topic or a missing permission. */
-export const isPermanent = ({ status, retryable }: Problem): boolean => status >= 400 && status < 500 && retryable !== true;
+export const isPermanent = ({ status, retryable }: Problem): boolean =>
+  status >= 400 && status < 500 && retryable !== true;
 
 const MULTI_STATUS = 207;
 const LISTED_MAX = 10;
@@ -29,15 +32,29 @@ interface ItemResult {
 }
 
 /** One line for each of the first items, and the number of the others. */
-export const listed = (lines: string[]): string => [...lines.slice(0, LISTED_MAX), ...(lines.length > LISTED_MAX ? [`and ${lines.length - LISTED_MAX} more`] : [])].join("\n");
+export const listed = (lines: string[]): string =>
+  [...lines.slice(0, LISTED_MAX), ...(lines.length > LISTED_MAX ? [`and ${lines.length - LISTED_MAX} more`] : [])].join(
+    "\n",
+  );
 
 /** A response with a result for each partition or record, of which some failed. */
 function partialFailure(text: string): Problem {
   const { data, results } = JSON.parse(text) as { data?: ItemResult[]; results?: ItemResult[] };
   const items = data ?? results ?? [];
   const failed = items.filter((item) => item.error !== undefined || (item.error_code ?? 0) >= 400);
-  const lines = failed.map((item) => (item.topic_name === undefined ? "" : `${item.topic_name}-${item.partition_id}: `) + (item.error?.message ?? item.message ?? "failed"));
-  return { title: failed.length < items.length ? `${failed.length} of ${items.length} changes failed; the others were applied` : "Request rejected", status: MULTI_STATUS, detail: listed(lines) };
+  const lines = failed.map(
+    (item) =>
+      (item.topic_name === undefined ? "" : `${item.topic_name}-${item.partition_id}: `) +
+      (item.error?.message ?? item.message ?? "failed"),
+  );
+  return {
+    title:
+      failed.length < items.length
+        ? `${failed.length} of ${items.length} changes failed; the others were applied`
+        : "Request rejected",
+    status: MULTI_STATUS,
+    detail: listed(lines),
+  };
 }
 
 export async function problemOf(response: Response): Promise<Problem> {
@@ -58,22 +75,42 @@ export async function problemOf(response: Response): Promise<Problem> {
 const FOLDER = /\/(\.{1,2})(?=[/?]|$)/;
 
 /** Returns the response body unparsed. */
-export async function sendForText(method: string, path: string, body?: unknown, signal?: AbortSignal, more: Record<string, string> = {}): Promise<string> {
+export async function sendForText(
+  method: string,
+  path: string,
+  body?: unknown,
+  signal?: AbortSignal,
+  more: Record<string, string> = {},
+): Promise<string> {
   const folder = FOLDER.exec(path);
   if (folder !== null) {
-    throw new Refused({ title: "Name not valid in a URL", status: 0, detail: `A URL cannot contain the name "${folder[1]}". Use the command line instead, for example: taffrail group describe ${folder[1]}`, retryable: false });
+    throw new Refused({
+      title: "Name not valid in a URL",
+      status: 0,
+      detail: `A URL cannot contain the name "${folder[1]}". Use the command line instead, for example: taffrail group describe ${folder[1]}`,
+      retryable: false,
+    });
   }
   let response: Response;
   try {
     response = await fetch(prefix + path, {
       method,
-      headers: { Accept: "application/json", ...(body === undefined ? {} : { "Content-Type": "application/json" }), ...more },
+      headers: {
+        Accept: "application/json",
+        ...(body === undefined ? {} : { "Content-Type": "application/json" }),
+        ...more,
+      },
       ...(body === undefined ? {} : { body: body instanceof File ? body : JSON.stringify(body) }),
       ...(signal === undefined ? {} : { signal }),
     });
   } catch (failure) {
     if (failure instanceof DOMException && failure.name === "AbortError") throw failure;
-    throw new Refused({ title: "No response", status: 0, detail: `${location.host} is not responding. Check that the gateway is running.`, retryable: true });
+    throw new Refused({
+      title: "No response",
+      status: 0,
+      detail: `${location.host} is not responding. Check that the gateway is running.`,
+      retryable: true,
+    });
   }
   if (!response.ok) throw new Refused(await problemOf(response));
   if (response.status === MULTI_STATUS) throw new Refused(partialFailure(await response.text()));
@@ -81,7 +118,13 @@ export async function sendForText(method: string, path: string, body?: unknown, 
 }
 
 /** Sends a request and returns the response body; undefined if there is none (204). */
-export async function send<T>(method: string, path: string, body?: unknown, signal?: AbortSignal, headers?: Record<string, string>): Promise<T> {
+export async function send<T>(
+  method: string,
+  path: string,
+  body?: unknown,
+  signal?: AbortSignal,
+  headers?: Record<string, string>,
+): Promise<T> {
   const text = await sendForText(method, path, body, signal, headers);
   return (text === "" ? undefined : JSON.parse(text)) as T;
 }

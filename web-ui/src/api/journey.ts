@@ -4,7 +4,15 @@ import { keyHeader } from "./produce";
 import type { Maybe } from "./types";
 
 export type JourneyState = "sent" | "waiting" | "acknowledged" | "settled" | "refused";
-export type StageName = "received" | "topic_made" | "sent" | "appended" | "synced" | "replicated" | "readable" | "acknowledged";
+export type StageName =
+  | "received"
+  | "topic_made"
+  | "sent"
+  | "appended"
+  | "synced"
+  | "replicated"
+  | "readable"
+  | "acknowledged";
 
 /** A step, which happened between the two times, in µs since the gateway received the record. */
 export interface Stage {
@@ -45,8 +53,19 @@ export interface Journey {
 export const followPath = (topic: string) => `/ui/v1/topics/${encodeURIComponent(topic)}/follow`;
 
 /** Sends a record and reports each update of its trace. */
-export async function followRecord(topic: string, key: string, value: string, onJourney: (journey: Journey) => void, signal: AbortSignal): Promise<void> {
-  const response = await fetch(prefix + followPath(topic), { method: "POST", body: value, headers: { "Content-Type": "application/json", ...keyHeader(key) }, signal });
+export async function followRecord(
+  topic: string,
+  key: string,
+  value: string,
+  onJourney: (journey: Journey) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const response = await fetch(prefix + followPath(topic), {
+    method: "POST",
+    body: value,
+    headers: { "Content-Type": "application/json", ...keyHeader(key) },
+    signal,
+  });
   if (!response.ok || response.body === null) throw new Refused(await problemOf(response));
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";

@@ -37,6 +37,8 @@ export interface SampledPartition {
   problem: Maybe<string>;
 }
 
-export const keysPath = (topic: string, records: number) => `/ui/v1/topics/${encodeURIComponent(topic)}/keys?records=${records}`;
+export const keysPath = (topic: string, records: number) =>
+  `/ui/v1/topics/${encodeURIComponent(topic)}/keys?records=${records}`;
 
-export const readKeys = (topic: string, records: number, signal: AbortSignal): Promise<KeySample> => getJson<KeySample>(keysPath(topic, records), signal);
+export const readKeys = (topic: string, records: number, signal: AbortSignal): Promise<KeySample> =>
+  getJson<KeySample>(keysPath(topic, records), signal);

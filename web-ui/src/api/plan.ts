@@ -41,13 +41,23 @@ export async function dryRun<P extends Planned>({ method, path, body }: Change):
 }
 
 /** The request that applies exactly this plan, or fails because its target has changed. */
-export const applying = (change: Change, plan: Planned): Change => ({ ...change, path: withParameter(change.path, `plan_id=${plan.plan_id}`) });
+export const applying = (change: Change, plan: Planned): Change => ({
+  ...change,
+  path: withParameter(change.path, `plan_id=${plan.plan_id}`),
+});
 
-export const targetChanged = (detail: string): Problem => ({ title: "Target changed", status: 409, error_code: PLAN_CHANGED, detail });
+export const targetChanged = (detail: string): Problem => ({
+  title: "Target changed",
+  status: 409,
+  error_code: PLAN_CHANGED,
+  detail,
+});
 
 export const alreadyExists = (detail: string): Problem => ({ title: "Already exists", status: 409, detail });
 
 /** Why a plan is not for the topic that the page shows; null if it is. */
 export function recreated(topic: { name: string; id: string }, plan: Plan<{ topic_id?: unknown }>): string | null {
-  return plan.targets.every((target) => target.topic_id === topic.id) ? null : `Topic ${topic.name} was deleted and recreated. Close this dialog, and check the new topic.`;
+  return plan.targets.every((target) => target.topic_id === topic.id)
+    ? null
+    : `Topic ${topic.name} was deleted and recreated. Close this dialog, and check the new topic.`;
 }

@@ -17,7 +17,13 @@ export interface ProduceRequest {
 export async function produce({ path, headers, body }: ProduceRequest): Promise<Produced> {
   // For a string body, the browser would set its own content type. A CloudEvents or line-delimited type changes how the
   // body is parsed.
-  const response = await send<Produced & { results?: Produced[] }>("POST", path, new File([body], "record"), undefined, headers);
+  const response = await send<Produced & { results?: Produced[] }>(
+    "POST",
+    path,
+    new File([body], "record"),
+    undefined,
+    headers,
+  );
   return response.results?.[0] ?? response;
 }
 

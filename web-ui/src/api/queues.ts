@@ -57,18 +57,35 @@ export interface DeadLetters extends Redriven {
 export const QUEUES_KEY = ["queues"];
 export const REDRIVE_MAX = 1_000;
 
-const pathOf = ({ topic, group }: Pick<Queue, "topic" | "group">): string => `/topics/${encodeURIComponent(topic)}/queues/${encodeURIComponent(group)}`;
+const pathOf = ({ topic, group }: Pick<Queue, "topic" | "group">): string =>
+  `/topics/${encodeURIComponent(topic)}/queues/${encodeURIComponent(group)}`;
 
-export const readQueues = async (signal: AbortSignal): Promise<Queue[]> => (await getJson<{ queues: Queue[] }>("/topics/*/queues", signal)).queues;
+export const readQueues = async (signal: AbortSignal): Promise<Queue[]> =>
+  (await getJson<{ queues: Queue[] }>("/topics/*/queues", signal)).queues;
 
 export const readQueue = (queue: Queue, signal: AbortSignal): Promise<QueueDetails> => getJson(pathOf(queue), signal);
 
 /** The same request changes an existing queue. Its plan tells the two apart. */
-export const createQueue = (topic: string, group: string, configs: Record<string, string>): Change => ({ method: "PUT", path: pathOf({ topic, group }), body: { configs }, isPlanned: true });
+export const createQueue = (topic: string, group: string, configs: Record<string, string>): Change => ({
+  method: "PUT",
+  path: pathOf({ topic, group }),
+  body: { configs },
+  isPlanned: true,
+});
 
-export const setPaused = (queue: Queue, isPaused: boolean): Change => ({ method: "PUT", path: pathOf(queue), body: { configs: { "share.paused": isPaused } }, isPlanned: true });
+export const setPaused = (queue: Queue, isPaused: boolean): Change => ({
+  method: "PUT",
+  path: pathOf(queue),
+  body: { configs: { "share.paused": isPaused } },
+  isPlanned: true,
+});
 
-export const redrive = (queue: Queue): Change => ({ method: "POST", path: `${pathOf(queue)}/redrive`, body: { limit: REDRIVE_MAX, list_deleted: true } });
+export const redrive = (queue: Queue): Change => ({
+  method: "POST",
+  path: `${pathOf(queue)}/redrive`,
+  body: { limit: REDRIVE_MAX, list_deleted: true },
+});
 
 /** Redrives only these records, and lists the other dead letters that wait. */
-export const redriveOnly = (queue: Pick<Queue, "topic" | "group">, only: SourceRecord[]): Promise<DeadLetters> => send<DeadLetters>("POST", `${pathOf(queue)}/redrive`, { limit: REDRIVE_MAX, list_deleted: true, only });
+export const redriveOnly = (queue: Pick<Queue, "topic" | "group">, only: SourceRecord[]): Promise<DeadLetters> =>
+  send<DeadLetters>("POST", `${pathOf(queue)}/redrive`, { limit: REDRIVE_MAX, list_deleted: true, only });

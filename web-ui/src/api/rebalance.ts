@@ -44,8 +44,18 @@ export interface RebalanceOptions {
   throttle_bytes_per_second?: number;
 }
 
-export const rebalanceProgress = (clusterId: string): Promise<RebalanceProgress> => getJson(within(clusterId, "rebalance"));
+export const rebalanceProgress = (clusterId: string): Promise<RebalanceProgress> =>
+  getJson(within(clusterId, "rebalance"));
 
-export const rebalance = (clusterId: string, options: RebalanceOptions): Change => ({ method: "POST", path: within(clusterId, "rebalance"), body: options, isPlanned: true });
+export const rebalance = (clusterId: string, options: RebalanceOptions): Change => ({
+  method: "POST",
+  path: within(clusterId, "rebalance"),
+  body: options,
+  isPlanned: true,
+});
 
-export const cancelRebalance = (clusterId: string): Change => ({ method: "DELETE", path: within(clusterId, "rebalance"), isPlanned: true });
+export const cancelRebalance = (clusterId: string): Change => ({
+  method: "DELETE",
+  path: within(clusterId, "rebalance"),
+  isPlanned: true,
+});

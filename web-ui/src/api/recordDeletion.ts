@@ -21,7 +21,12 @@ export interface DeletedRecords {
 /**
  * @param before the first record to keep, in the public API's syntax (docs/reference/admin-api.md)
  */
-export const deleteRecords = (clusterId: string, topic: string, before: string, partition: number | null = null): Change => ({
+export const deleteRecords = (
+  clusterId: string,
+  topic: string,
+  before: string,
+  partition: number | null = null,
+): Change => ({
   method: "POST",
   path: within(clusterId, "topics", topic, "records:delete"),
   body: { before, ...(partition === null ? {} : { partitions: [partition] }) },

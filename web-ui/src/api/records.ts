@@ -39,7 +39,8 @@ export function parseRecord(source: string): StoredRecord {
   const fields = new Map(membersOf(source));
   const text = (name: string) => fields.get(name) ?? "null";
   const parsed = <T>(name: string) => JSON.parse(text(name)) as T;
-  const decoded = (part: string): Decoded | null => (fields.has(`${part}_json`) ? { schemaId: parsed(`${part}_schema_id`), json: text(`${part}_json`) } : null);
+  const decoded = (part: string): Decoded | null =>
+    fields.has(`${part}_json`) ? { schemaId: parsed(`${part}_schema_id`), json: text(`${part}_json`) } : null;
   return {
     topic: parsed("topic"),
     partition: parsed("partition"),
@@ -62,17 +63,31 @@ export function viewOf(record: StoredRecord, part: "key" | "value"): Displayed {
 
 /** Parses a response or frame whose `records` field holds records, and whose other fields are plain JSON. */
 export function parseWithRecords(text: string): Record<string, unknown> & { records?: StoredRecord[] } {
-  return Object.fromEntries(membersOf(text).map(([name, source]) => [name, name === "records" ? elementsOf(source).map(parseRecord) : JSON.parse(source)]));
+  return Object.fromEntries(
+    membersOf(text).map(([name, source]) => [
+      name,
+      name === "records" ? elementsOf(source).map(parseRecord) : JSON.parse(source),
+    ]),
+  );
 }
 
 /** The headers in their stored order. */
 export function headersOf({ headers, headerList }: StoredRecord): [name: string, value: StoredBytes | null][] {
-  if (headerList !== null) return elementsOf(headerList.json).map(elementsOf).map(([name, value]) => [JSON.parse(name!) as string, storedBytes(value!)]);
-  return membersOf(headers.json).flatMap(([name, source]) => (source.startsWith("[") ? elementsOf(source) : [source]).map((each): [string, StoredBytes | null] => [name, storedBytes(each)]));
+  if (headerList !== null)
+    return elementsOf(headerList.json)
+      .map(elementsOf)
+      .map(([name, value]) => [JSON.parse(name!) as string, storedBytes(value!)]);
+  return membersOf(headers.json).flatMap(([name, source]) =>
+    (source.startsWith("[") ? elementsOf(source) : [source]).map((each): [string, StoredBytes | null] => [
+      name,
+      storedBytes(each),
+    ]),
+  );
 }
 
 /** An id that is unique within a topic. */
-export const identity = ({ partition, offset }: Pick<StoredRecord, "partition" | "offset">): string => `${partition}@${offset}`;
+export const identity = ({ partition, offset }: Pick<StoredRecord, "partition" | "offset">): string =>
+  `${partition}@${offset}`;
 
 export interface RecordPage {
   records: StoredRecord[];
@@ -119,6 +134,16 @@ export async function readRecords(topic: string, query: ReadQuery, signal: Abort
   return parseWithRecords(await getText(readPath(topic, query, "records"), signal)) as unknown as RecordPage;
 }
 
-export async function readRecord(topic: string, partition: number, offset: number, signal: AbortSignal): Promise<StoredRecord> {
-  return parseRecord(await getText(`/topics/${encodeURIComponent(topic)}/partitions/${partition}/records/${offset}?${new URLSearchParams(BYTES)}`, signal));
+export async function readRecord(
+  topic: string,
+  partition: number,
+  offset: number,
+  signal: AbortSignal,
+): Promise<StoredRecord> {
+  return parseRecord(
+    await getText(
+      `/topics/${encodeURIComponent(topic)}/partitions/${partition}/records/${offset}?${new URLSearchParams(BYTES)}`,
+      signal,
+    ),
+  );
 }

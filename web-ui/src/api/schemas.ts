@@ -7,7 +7,15 @@ export type Language = (typeof LANGUAGES)[number];
 
 export const LANGUAGE_NAMES: Record<Language, string> = { AVRO: "Avro", JSON: "JSON Schema", PROTOBUF: "Protobuf" };
 
-export const LEVELS = ["BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE", "NONE"] as const;
+export const LEVELS = [
+  "BACKWARD",
+  "BACKWARD_TRANSITIVE",
+  "FORWARD",
+  "FORWARD_TRANSITIVE",
+  "FULL",
+  "FULL_TRANSITIVE",
+  "NONE",
+] as const;
 export type Level = (typeof LEVELS)[number];
 
 export interface Reference {
@@ -77,7 +85,8 @@ const pathOf = (subject: string) => `/subjects/${encodeURIComponent(subject)}`;
 const configOf = (subject: string) => `/config/${encodeURIComponent(subject)}`;
 const prefixed = (subject: string) => `deleted=true&subjectPrefix=${encodeURIComponent(subject)}`;
 
-export const readSubjects = (hasDeleted: boolean, signal?: AbortSignal): Promise<SubjectRow[]> => getJson(`/subjects?verbose=true&deleted=${hasDeleted}`, signal);
+export const readSubjects = (hasDeleted: boolean, signal?: AbortSignal): Promise<SubjectRow[]> =>
+  getJson(`/subjects?verbose=true&deleted=${hasDeleted}`, signal);
 
 export async function readSubject(name: string, signal?: AbortSignal): Promise<Subject> {
   const [versions, rows, config, { mode }] = await Promise.all([
@@ -96,7 +105,10 @@ export async function readSubject(name: string, signal?: AbortSignal): Promise<S
 }
 
 /** An Avro schema includes the schemas that it references. */
-export const readSchemaById = (id: number, signal?: AbortSignal): Promise<Pick<SchemaVersion, "schema" | "schemaType">> => getJson(`/schemas/ids/${id}?format=resolved`, signal);
+export const readSchemaById = (
+  id: number,
+  signal?: AbortSignal,
+): Promise<Pick<SchemaVersion, "schema" | "schemaType">> => getJson(`/schemas/ids/${id}?format=resolved`, signal);
 
 /** The subjects of a topic's keys and values, by their usual names. */
 export async function subjectsOfTopic(topic: string, signal?: AbortSignal): Promise<SubjectRow[]> {
@@ -105,27 +117,45 @@ export async function subjectsOfTopic(topic: string, signal?: AbortSignal): Prom
 }
 
 /** The versions of other subjects that refer to this one. */
-export async function readUsers(subject: string, version: number, signal?: AbortSignal): Promise<{ subject: string; version: number }[]> {
+export async function readUsers(
+  subject: string,
+  version: number,
+  signal?: AbortSignal,
+): Promise<{ subject: string; version: number }[]> {
   const ids = await getJson<number[]>(`${pathOf(subject)}/versions/${version}/referencedby`, signal);
-  const users = await Promise.all(ids.map((id) => getJson<{ subject: string; version: number }[]>(`/schemas/ids/${id}/versions`, signal)));
+  const users = await Promise.all(
+    ids.map((id) => getJson<{ subject: string; version: number }[]>(`/schemas/ids/${id}/versions`, signal)),
+  );
   return users.flat();
 }
 
 /** The draft's incompatibilities; empty if it could be registered. Throws if it is not a valid schema. */
 export async function objectionsTo(subject: string, draft: Draft, signal?: AbortSignal): Promise<string[]> {
-  const answer = await send<{ messages: string[] }>("POST", `/compatibility${pathOf(subject)}/versions?verbose=true`, draft, signal);
+  const answer = await send<{ messages: string[] }>(
+    "POST",
+    `/compatibility${pathOf(subject)}/versions?verbose=true`,
+    draft,
+    signal,
+  );
   return answer.messages;
 }
 
-export const readSuggestion = (topic: string, signal?: AbortSignal): Promise<Suggestion> => getJson(`/ui/v1/topics/${encodeURIComponent(topic)}/schema-suggestion`, signal);
+export const readSuggestion = (topic: string, signal?: AbortSignal): Promise<Suggestion> =>
+  getJson(`/ui/v1/topics/${encodeURIComponent(topic)}/schema-suggestion`, signal);
 
-export const register = (subject: string, draft: Draft): Change => ({ method: "POST", path: `${pathOf(subject)}/versions`, body: draft });
+export const register = (subject: string, draft: Draft): Change => ({
+  method: "POST",
+  path: `${pathOf(subject)}/versions`,
+  body: draft,
+});
 
 /**
  * @param level null for the registry's default
  */
 export const changeCompatibility = (subject: string, level: Level | null): Change =>
-  level === null ? { method: "DELETE", path: configOf(subject), isPlanned: true } : { method: "PUT", path: configOf(subject), body: { compatibility: level }, isPlanned: true };
+  level === null
+    ? { method: "DELETE", path: configOf(subject), isPlanned: true }
+    : { method: "PUT", path: configOf(subject), body: { compatibility: level }, isPlanned: true };
 
 /**
  * @param version null for all versions

@@ -31,19 +31,30 @@ export interface KeyAddress {
   format?: "string" | "int" | "long" | "base64";
 }
 
-const pathOf = (topic: string, { segment, format }: KeyAddress) => `/topics/${encodeURIComponent(topic)}/table/${encodeURIComponent(segment)}${format === undefined ? "" : `?key_format=${format}`}`;
+const pathOf = (topic: string, { segment, format }: KeyAddress) =>
+  `/topics/${encodeURIComponent(topic)}/table/${encodeURIComponent(segment)}${format === undefined ? "" : `?key_format=${format}`}`;
 
 /** Makes the write conditional on the record still being the latest, so that a concurrent write is not overwritten. */
-const whileLatest = ({ id }: TableTopic, { partition, offset }: StoredRecord) => ({ "If-Match": `"${partition}-${offset}-${id}"` });
+const whileLatest = ({ id }: TableTopic, { partition, offset }: StoredRecord) => ({
+  "If-Match": `"${partition}-${offset}-${id}"`,
+});
 
 /**
  * @param before the record to replace, whose schema encodes the value; null if the key must not exist
  */
 export const writeKey = (topic: TableTopic, key: KeyAddress, value: string, before: StoredRecord | null): Change => ({
   method: "PUT",
-  path: pathOf(topic.name, key) + (before?.decodedValue == null ? "" : `${key.format === undefined ? "?" : "&"}value_schema_id=${before.decodedValue.schemaId}`),
+  path:
+    pathOf(topic.name, key) +
+    (before?.decodedValue == null
+      ? ""
+      : `${key.format === undefined ? "?" : "&"}value_schema_id=${before.decodedValue.schemaId}`),
   text: value,
   headers: before === null ? { "If-None-Match": "*" } : whileLatest(topic, before),
 });
 
-export const deleteKey = (topic: TableTopic, key: KeyAddress, before: StoredRecord): Change => ({ method: "DELETE", path: pathOf(topic.name, key), headers: whileLatest(topic, before) });
+export const deleteKey = (topic: TableTopic, key: KeyAddress, before: StoredRecord): Change => ({
+  method: "DELETE",
+  path: pathOf(topic.name, key),
+  headers: whileLatest(topic, before),
+});

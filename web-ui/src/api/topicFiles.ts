@@ -37,6 +37,12 @@ export interface Difference {
 
 export const definitionsPath = (clusterId: string): string => within(clusterId, "topic-definitions");
 
-export const definitionOf = (clusterId: string, topic: string): Promise<TopicDefinition> => getJson(within(clusterId, "topic-definitions", topic));
+export const definitionOf = (clusterId: string, topic: string): Promise<TopicDefinition> =>
+  getJson(within(clusterId, "topic-definitions", topic));
 
-export const importTopics = (clusterId: string, file: File): Change => ({ method: "PUT", path: definitionsPath(clusterId), body: file, isPlanned: true });
+export const importTopics = (clusterId: string, file: File): Change => ({
+  method: "PUT",
+  path: definitionsPath(clusterId),
+  body: file,
+  isPlanned: true,
+});

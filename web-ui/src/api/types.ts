@@ -16,7 +16,17 @@ export interface Health {
   details?: HealthProblem[];
 }
 
-export type ProblemPage = "broker" | "brokers" | "topic" | "topics" | "group" | "groups" | "queues" | "topology" | "events" | "connectors";
+export type ProblemPage =
+  | "broker"
+  | "brokers"
+  | "topic"
+  | "topics"
+  | "group"
+  | "groups"
+  | "queues"
+  | "topology"
+  | "events"
+  | "connectors";
 
 /** A problem. One with the level note needs no action. */
 export interface HealthProblem {
@@ -131,7 +141,14 @@ export interface RequestTimes {
 }
 
 export interface BrokerDetail extends Paged<HostedReplica> {
-  jvm: Maybe<{ uptimeMs: number; heapUsedBytes: number; heapMaxBytes: number; threads: number; cpuPercent: Maybe<number>; gcPercent: Maybe<number> }>;
+  jvm: Maybe<{
+    uptimeMs: number;
+    heapUsedBytes: number;
+    heapMaxBytes: number;
+    threads: number;
+    cpuPercent: Maybe<number>;
+    gcPercent: Maybe<number>;
+  }>;
   requests: Maybe<RequestTimes[]>;
 }
 

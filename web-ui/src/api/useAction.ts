@@ -12,7 +12,19 @@ export interface Action<Input, Result> {
 }
 
 /** A request that the user starts. It is never retried, and never queued while the browser is offline. */
-export function useAction<Input = void, Result = unknown>(perform: (input: Input) => Promise<Result>): Action<Input, Result> {
-  const { mutate, isPending, data, error, reset } = useMutation({ mutationFn: perform, networkMode: "always", gcTime: 0 });
-  return { run: (input) => mutate(input), isRunning: isPending, result: data, problem: error === null ? null : problemFrom(error), reset };
+export function useAction<Input = void, Result = unknown>(
+  perform: (input: Input) => Promise<Result>,
+): Action<Input, Result> {
+  const { mutate, isPending, data, error, reset } = useMutation({
+    mutationFn: perform,
+    networkMode: "always",
+    gcTime: 0,
+  });
+  return {
+    run: (input) => mutate(input),
+    isRunning: isPending,
+    result: data,
+    problem: error === null ? null : problemFrom(error),
+    reset,
+  };
 }

@@ -23,7 +23,8 @@ function barsInSight(): number {
   return Math.max(BARS_MIN, Math.min(BARS_MAX, Math.floor(widthPx / BAR_PX)));
 }
 
-export const readVolume = (topic: string, query: string, signal: AbortSignal): Promise<Volume> => getJson<Volume>(`/ui/v1/topics/${encodeURIComponent(topic)}/volume?${query}&buckets=${barsInSight()}`, signal);
+export const readVolume = (topic: string, query: string, signal: AbortSignal): Promise<Volume> =>
+  getJson<Volume>(`/ui/v1/topics/${encodeURIComponent(topic)}/volume?${query}&buckets=${barsInSight()}`, signal);
 
 export interface RecordCount {
   records: number;
@@ -33,4 +34,5 @@ export interface RecordCount {
   exact: boolean;
 }
 
-export const readRecordCount = (topic: string, signal: AbortSignal): Promise<RecordCount> => getJson(`/ui/v1/topics/${encodeURIComponent(topic)}/count`, signal);
+export const readRecordCount = (topic: string, signal: AbortSignal): Promise<RecordCount> =>
+  getJson(`/ui/v1/topics/${encodeURIComponent(topic)}/count`, signal);

@@ -46,14 +46,21 @@ type Named = Pick<Webhook, "topic" | "name">;
 
 const pathOf = ({ topic, name }: Named) => `/topics/${encodeURIComponent(topic)}/webhooks/${encodeURIComponent(name)}`;
 
-export const readWebhooks = async (signal: AbortSignal): Promise<Webhook[]> => (await getJson<{ webhooks: Webhook[] }>("/topics/*/webhooks", signal)).webhooks;
+export const readWebhooks = async (signal: AbortSignal): Promise<Webhook[]> =>
+  (await getJson<{ webhooks: Webhook[] }>("/topics/*/webhooks", signal)).webhooks;
 
-export const readAttempts = async (webhook: Named, signal: AbortSignal): Promise<Attempt[]> => (await getJson<{ attempts: Attempt[] }>(`${pathOf(webhook)}/attempts`, signal)).attempts;
+export const readAttempts = async (webhook: Named, signal: AbortSignal): Promise<Attempt[]> =>
+  (await getJson<{ attempts: Attempt[] }>(`${pathOf(webhook)}/attempts`, signal)).attempts;
 
 /** The only response that contains the signing secret. */
 export type CreatedWebhook = Webhook & { secret: string };
 
 /** The same request changes an existing webhook. Its plan tells the two apart. */
-export const createWebhook = (webhook: Named, url: string, configs: Record<string, string>): Change => ({ method: "PUT", path: pathOf(webhook), body: { url, configs }, isPlanned: true });
+export const createWebhook = (webhook: Named, url: string, configs: Record<string, string>): Change => ({
+  method: "PUT",
+  path: pathOf(webhook),
+  body: { url, configs },
+  isPlanned: true,
+});
 
 export const testWebhook = (webhook: Named): Promise<Attempt> => send<Attempt>("POST", `${pathOf(webhook)}/test`);

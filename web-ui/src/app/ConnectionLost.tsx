@@ -21,7 +21,10 @@ export function ConnectionLost() {
       <Shape signal="bad" size={14} />
       <p>
         <b>No connection to the gateway{heardMs !== null && ` since ${timeWords(heardMs, nowMs)}`}</b>
-        <span>{heardMs === null ? "No data has been received yet." : "The data shown is from that time."} Reconnecting automatically.</span>
+        <span>
+          {heardMs === null ? "No data has been received yet." : "The data shown is from that time."} Reconnecting
+          automatically.
+        </span>
       </p>
     </section>
   );

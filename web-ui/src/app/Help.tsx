@@ -34,8 +34,9 @@ export function Help({ onClose }: { onClose: () => void }) {
         ))}
       </dl>
       <p className="soft">
-        A circle means healthy, a triangle a warning, a square a problem, and a ring inactive. The indicator at the top shows the age of the data. Without a WebSocket connection, the
-        page polls every 2 s. The URL of a page includes your filters, so you can share it.
+        A circle means healthy, a triangle a warning, a square a problem, and a ring inactive. The indicator at the top
+        shows the age of the data. Without a WebSocket connection, the page polls every 2 s. The URL of a page includes
+        your filters, so you can share it.
       </p>
     </Dialog>
   );

@@ -14,7 +14,10 @@ export function inShort(listeners: string[]): string {
     byNode.set(node, [...(byNode.get(node) ?? []), at < 0 ? listener : listener.slice(at + 2)]);
   }
   const more = listeners.length - SHOWN_MAX;
-  return [...byNode].map(([node, places]) => (node === "" ? "" : `${node}: `) + places.join(", ")).join("; ") + (more > 0 ? ` and ${more} more` : "");
+  return (
+    [...byNode].map(([node, places]) => (node === "" ? "" : `${node}: `) + places.join(", ")).join("; ") +
+    (more > 0 ? ` and ${more} more` : "")
+  );
 }
 
 /** A warning on every page about open listeners. It can be dismissed for the tab, except on the overview and for new listeners. */
@@ -30,8 +33,9 @@ export function NetworkStrip({ listeners, isKept }: { listeners: string[]; isKep
     <section className={styles.strip} aria-label="Reachable from the network">
       <Shape signal="warn" size={13} />
       <p title={listeners.join("\n")}>
-        <b>Reachable from the network without authentication</b> <span>{inShort(listeners)}</span> Anyone who can connect can read, change and delete all data. Bind the listener to 127.0.0.1, or
-        restrict access with a firewall or a network policy.
+        <b>Reachable from the network without authentication</b> <span>{inShort(listeners)}</span> Anyone who can
+        connect can read, change and delete all data. Bind the listener to 127.0.0.1, or restrict access with a firewall
+        or a network policy.
       </p>
       {!isKept && (
         <button type="button" onClick={dismiss}>

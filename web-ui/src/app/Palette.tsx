@@ -31,7 +31,11 @@ export function Palette({ onClose }: { onClose: () => void }) {
   const navigate = useNavigate();
   const topics = useLive<Paged<Topic>>("topics", { q, limit: FOUND_MAX, offset: 0 });
   const groups = useLive<Paged<GroupRow>>("groups", { q, limit: FOUND_MAX, offset: 0 });
-  const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "list", false], queryFn: ({ signal }) => readSubjects(false, signal), staleTime: STALE_MS });
+  const subjects = useQuery({
+    queryKey: [...SCHEMAS_KEY, "list", false],
+    queryFn: ({ signal }) => readSubjects(false, signal),
+    staleTime: STALE_MS,
+  });
   const session = useSession();
   const nodes = useLive<Nodes>("nodes", {}, { enabled: mayOnCluster(session, "DESCRIBE") });
   const fits = (name: string) => name.toLowerCase().includes(q.toLowerCase());
@@ -48,18 +52,37 @@ export function Palette({ onClose }: { onClose: () => void }) {
       ),
       open: () => void navigate({ to: entry.to }),
     })),
-    Topics: (topics.data?.items ?? []).map(({ name }) => ({ name, open: () => void navigate({ to: "/topics/$topic/records", params: { topic: name } }) })),
-    Groups: (groups.data?.items ?? []).map(({ group }) => ({ name: group, open: () => void navigate({ to: "/groups/$group", params: { group } }) })),
+    Topics: (topics.data?.items ?? []).map(({ name }) => ({
+      name,
+      open: () => void navigate({ to: "/topics/$topic/records", params: { topic: name } }),
+    })),
+    Groups: (groups.data?.items ?? []).map(({ group }) => ({
+      name: group,
+      open: () => void navigate({ to: "/groups/$group", params: { group } }),
+    })),
     Schemas: (subjects.data ?? [])
       .filter(({ subject }) => q !== "" && fits(subject))
       .slice(0, FOUND_MAX)
-      .map(({ subject }) => ({ name: subject, open: () => void navigate({ to: "/schemas/$subject", params: { subject } }) })),
+      .map(({ subject }) => ({
+        name: subject,
+        open: () => void navigate({ to: "/schemas/$subject", params: { subject } }),
+      })),
     Brokers: Object.keys(nodes.data?.brokers ?? {})
       .filter((broker) => fits(`broker ${broker}`))
-      .map((broker) => ({ name: `Broker ${broker}`, open: () => void navigate({ to: "/brokers/$broker", params: { broker } }) })),
-    Theme: THEMES.filter((theme) => fits(`theme ${theme}`)).map((theme) => ({ name: `Theme: ${theme}`, open: () => chooseTheme(theme) })),
+      .map((broker) => ({
+        name: `Broker ${broker}`,
+        open: () => void navigate({ to: "/brokers/$broker", params: { broker } }),
+      })),
+    Theme: THEMES.filter((theme) => fits(`theme ${theme}`)).map((theme) => ({
+      name: `Theme: ${theme}`,
+      open: () => chooseTheme(theme),
+    })),
   };
-  const targets = new Map<string, Target>(Object.entries(sections).flatMap(([section, found]) => found.map((target) => [`${section} ${target.name}`, target] as const)));
+  const targets = new Map<string, Target>(
+    Object.entries(sections).flatMap(([section, found]) =>
+      found.map((target) => [`${section} ${target.name}`, target] as const),
+    ),
+  );
   // The selected item may no longer be in the results, which arrive after the input.
   const marked = targets.has(chosen) ? chosen : (targets.keys().next().value ?? "");
 
@@ -108,7 +131,9 @@ export function Palette({ onClose }: { onClose: () => void }) {
       />
       <Command.List className={styles.list}>
         {isIncomplete && <p className={styles.empty}>Some results could not be loaded.</p>}
-        {targets.size === 0 && !isSearching && !isIncomplete && <p className={styles.empty}>No results for {`“${q}”`}</p>}
+        {targets.size === 0 && !isSearching && !isIncomplete && (
+          <p className={styles.empty}>No results for {`“${q}”`}</p>
+        )}
         {Object.entries(sections)
           .filter(([, found]) => found.length > 0)
           .map(([section, found]) => (

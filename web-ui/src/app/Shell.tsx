@@ -36,7 +36,10 @@ export function Shell() {
   const seesCluster = mayOnCluster(session, "DESCRIBE");
   const overview = useLive<Overview>("overview", {}, { enabled: seesCluster });
   const isLost = useIsLost();
-  useShortcuts({ onPalette: () => setOverlay((open) => (open === "palette" ? null : "palette")), onHelp: () => setOverlay("help") });
+  useShortcuts({
+    onPalette: () => setOverlay((open) => (open === "palette" ? null : "palette")),
+    onHelp: () => setOverlay("help"),
+  });
   useEffect(() => {
     const timer = setTimeout(() => void loadPalette(), PALETTE_AFTER_MS);
     return () => clearTimeout(timer);
@@ -52,20 +55,32 @@ export function Shell() {
         Skip to content
       </a>
       <header className={styles.bar}>
-        <button type="button" className={styles.menu} aria-expanded={isMenuOpen} aria-controls="nav" onClick={() => setMenuOpen(!isMenuOpen)}>
+        <button
+          type="button"
+          className={styles.menu}
+          aria-expanded={isMenuOpen}
+          aria-controls="nav"
+          onClick={() => setMenuOpen(!isMenuOpen)}
+        >
           <span className="visually-hidden">Menu</span>
           <svg width="18" height="18" viewBox="0 0 24 24" aria-hidden="true">
             <path d="M4 7h16M4 12h16M4 17h16" stroke="currentColor" strokeWidth="2" strokeLinecap="round" />
           </svg>
         </button>
-        {path === "/" || !seesCluster ? <span className={styles.health} /> : <HealthLine overview={overview.data} isLost={isLost || overview.problem !== null} />}
+        {path === "/" || !seesCluster ? (
+          <span className={styles.health} />
+        ) : (
+          <HealthLine overview={overview.data} isLost={isLost || overview.problem !== null} />
+        )}
         <LiveDot />
         <button type="button" className={styles.find} onClick={() => setOverlay("palette")}>
           <span>Go to …</span>
           <kbd>{MODIFIER} K</kbd>
         </button>
       </header>
-      {isMenuOpen && <button type="button" className={styles.veil} aria-label="Close the menu" onClick={() => setMenuOpen(false)} />}
+      {isMenuOpen && (
+        <button type="button" className={styles.veil} aria-label="Close the menu" onClick={() => setMenuOpen(false)} />
+      )}
       <nav id="nav" className={styles.nav} data-open={isMenuOpen} aria-label="Pages">
         <Link to="/" className={styles.brand}>
           <svg width="24" height="24" viewBox="0 0 32 32" aria-hidden="true">
@@ -130,7 +145,10 @@ function decoded(segment: string): string {
 
 /** The browser tab's title: the page's resource, or else the page's name. */
 export function pageName(path: string): string {
-  const [page = "overview", thing] = path.split("/").filter((segment) => segment !== "").map(decoded);
+  const [page = "overview", thing] = path
+    .split("/")
+    .filter((segment) => segment !== "")
+    .map(decoded);
   if (thing !== undefined) return page === "brokers" ? `Broker ${thing}` : thing;
   return ENTRIES.find((entry) => entry.to === `/${page}`)?.name ?? page.charAt(0).toUpperCase() + page.slice(1);
 }
@@ -144,8 +162,23 @@ function badge(entry: Entry, overview: Overview | undefined): number | null {
 
 function NavLink({ entry, badge: shown }: { entry: Entry; badge: number | null }) {
   return (
-    <Link to={entry.to} className={styles.link} activeOptions={{ exact: entry.to === "/" , includeSearch: false }} activeProps={{ "aria-current": "page" }}>
-      <svg width="16" height="16" viewBox="0 0 24 24" fill="none" stroke="currentColor" strokeWidth="1.9" strokeLinecap="round" strokeLinejoin="round" aria-hidden="true">
+    <Link
+      to={entry.to}
+      className={styles.link}
+      activeOptions={{ exact: entry.to === "/", includeSearch: false }}
+      activeProps={{ "aria-current": "page" }}
+    >
+      <svg
+        width="16"
+        height="16"
+        viewBox="0 0 24 24"
+        fill="none"
+        stroke="currentColor"
+        strokeWidth="1.9"
+        strokeLinecap="round"
+        strokeLinejoin="round"
+        aria-hidden="true"
+      >
         <path d={entry.icon} />
       </svg>
       <span>{entry.name}</span>

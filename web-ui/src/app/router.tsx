@@ -10,8 +10,10 @@ import { PageFailed } from "./PageFailed";
 // Every page's state is in its URL, which is validated once, here. A page can therefore rely on its search parameters,
 // and a link that does not match them does not compile.
 
-const text = (value: unknown): string | undefined => (typeof value === "string" && value !== "" ? value : typeof value === "number" ? String(value) : undefined);
-const oneOf = <T extends string>(value: unknown, allowed: readonly T[]): T | undefined => allowed.find((each) => each === value);
+const text = (value: unknown): string | undefined =>
+  typeof value === "string" && value !== "" ? value : typeof value === "number" ? String(value) : undefined;
+const oneOf = <T extends string>(value: unknown, allowed: readonly T[]): T | undefined =>
+  allowed.find((each) => each === value);
 const flag = (value: unknown): true | undefined => (value === true || value === "true" ? true : undefined);
 const number = (value: unknown): number | undefined => {
   const parsed = Number(value);
@@ -70,9 +72,11 @@ const topicPartitions = createRoute({
 });
 
 /** The records page validates its own parameters, so that the initial page load does not include its parser. */
-const texts = <Name extends string>(search: Record<string, unknown>, ...names: Name[]) => Object.fromEntries(names.map((name) => [name, text(search[name])])) as Record<Name, string | undefined>;
+const texts = <Name extends string>(search: Record<string, unknown>, ...names: Name[]) =>
+  Object.fromEntries(names.map((name) => [name, text(search[name])])) as Record<Name, string | undefined>;
 const aboutTopic = (search: Record<string, unknown>) => chosen(texts(search, "topic"));
-const formats = (search: Record<string, unknown>) => texts(search, "as", "keyAs") as { as: Format | undefined; keyAs: Format | undefined };
+const formats = (search: Record<string, unknown>) =>
+  texts(search, "as", "keyAs") as { as: Format | undefined; keyAs: Format | undefined };
 
 const topicRecords = createRoute({
   getParentRoute: () => topic,
@@ -136,7 +140,8 @@ const groups = createRoute({
 
 /** Browsers resolve . and .. in a URL even if encoded, and the router trims trailing white space. A tilde protects such names. */
 const escapedName = (name: string) => (/^~*\.{1,2}$/.test(name) ? `~${name}` : /\s~*$/.test(name) ? `${name}~` : name);
-const unescapedName = (word: string) => (/^~+\.{1,2}$/.test(word) ? word.slice(1) : /\s~+$/.test(word) ? word.slice(0, -1) : word);
+const unescapedName = (word: string) =>
+  /^~+\.{1,2}$/.test(word) ? word.slice(1) : /\s~+$/.test(word) ? word.slice(0, -1) : word;
 
 const groupInAddress = {
   parse: (params: { group: string }) => ({ group: unescapedName(params.group) }),
@@ -175,7 +180,12 @@ const subject = createRoute({
   path: "/schemas/$subject",
   params: subjectInAddress,
   validateSearch: (search: Record<string, unknown>) =>
-    chosen({ version: number(search.version), against: number(search.against), edit: flag(search.edit), infer: flag(search.infer) }),
+    chosen({
+      version: number(search.version),
+      against: number(search.against),
+      edit: flag(search.edit),
+      infer: flag(search.infer),
+    }),
   component: lazyRouteComponent(() => import("../pages/schemas/SubjectPage"), "SubjectPage"),
 });
 
@@ -188,7 +198,8 @@ const transactions = createRoute({
 const connectors = createRoute({
   getParentRoute: () => root,
   path: "/connectors",
-  validateSearch: (search: Record<string, unknown>) => chosen({ cluster: number(search.cluster), connector: text(search.connector) }),
+  validateSearch: (search: Record<string, unknown>) =>
+    chosen({ cluster: number(search.cluster), connector: text(search.connector) }),
   component: lazyRouteComponent(() => import("../pages/connectors/Connectors"), "Connectors"),
 });
 
@@ -208,7 +219,8 @@ const broker = createRoute({
 const brokerSettings = createRoute({
   getParentRoute: () => root,
   path: "/settings",
-  validateSearch: (search: Record<string, unknown>) => chosen({ ...texts(search, "broker", "q"), show: oneOf(search.show, ["set", "all"] as const) }),
+  validateSearch: (search: Record<string, unknown>) =>
+    chosen({ ...texts(search, "broker", "q"), show: oneOf(search.show, ["set", "all"] as const) }),
   component: lazyRouteComponent(() => import("../pages/settings/BrokerSettings"), "BrokerSettings"),
 });
 
@@ -216,7 +228,13 @@ const events = createRoute({
   getParentRoute: () => root,
   path: "/events",
   validateSearch: (search: Record<string, unknown>) =>
-    chosen({ q: text(search.q), kind: oneOf<EventKind>(search.kind, EVENT_KINDS), from: number(search.from), to: number(search.to), event: text(search.event) }),
+    chosen({
+      q: text(search.q),
+      kind: oneOf<EventKind>(search.kind, EVENT_KINDS),
+      from: number(search.from),
+      to: number(search.to),
+      event: text(search.event),
+    }),
   component: lazyRouteComponent(() => import("../pages/events/Events"), "Events"),
 });
 
@@ -237,7 +255,8 @@ const follow = createRoute({
 const security = createRoute({
   getParentRoute: () => root,
   path: "/security",
-  validateSearch: (search: Record<string, unknown>) => chosen({ user: text(search.user), group: text(search.group), q: text(search.q) }),
+  validateSearch: (search: Record<string, unknown>) =>
+    chosen({ user: text(search.user), group: text(search.group), q: text(search.q) }),
   component: lazyRouteComponent(() => import("../pages/security/Security"), "Security"),
 });
 
@@ -293,7 +312,17 @@ export const router = createRouter({
   routeTree: root.addChildren([
     overview,
     topics,
-    topic.addChildren([topicStart, topicPartitions, topicRecords, topicRecord, topicGroups, topicKeys, topicTable, topicSchemas, topicConfig]),
+    topic.addChildren([
+      topicStart,
+      topicPartitions,
+      topicRecords,
+      topicRecord,
+      topicGroups,
+      topicKeys,
+      topicTable,
+      topicSchemas,
+      topicConfig,
+    ]),
     groups,
     group,
     queues,

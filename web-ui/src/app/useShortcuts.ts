@@ -6,7 +6,10 @@ const CHORD_MS = 1_200;
 
 /** Whether the target is a text input, in which shortcuts do not apply. */
 export function isTyping(target: EventTarget | null): boolean {
-  return target instanceof HTMLElement && (target.isContentEditable || ["INPUT", "TEXTAREA", "SELECT"].includes(target.tagName));
+  return (
+    target instanceof HTMLElement &&
+    (target.isContentEditable || ["INPUT", "TEXTAREA", "SELECT"].includes(target.tagName))
+  );
 }
 
 /** ⌘K or Ctrl K, `/`, `?`, and `g` followed by a page's letter. */

@@ -25,7 +25,11 @@ export function temporalText(logicalType: string, value: bigint): string | null 
   const ms = ((value - fraction) / perSecond) * 1000n;
   const iso = isoOf(ms);
   if (iso === null || (kind === "time" && (ms < 0n || ms >= DAY_MS))) return null;
-  return iso.slice(kind === "time" ? 11 : 0, 19) + (fraction === 0n ? "" : `.${String(fraction).padStart(digits, "0")}`) + (kind === "timestamp" ? "Z" : "");
+  return (
+    iso.slice(kind === "time" ? 11 : 0, 19) +
+    (fraction === 0n ? "" : `.${String(fraction).padStart(digits, "0")}`) +
+    (kind === "timestamp" ? "Z" : "")
+  );
 }
 
 /** A type with its references resolved. */
@@ -40,10 +44,16 @@ interface Type {
 }
 
 function compile(schema: Json | undefined, namespace: string, named: Map<string, Type>): Type {
-  if (Array.isArray(schema)) return { kind: "union", tag: "", inner: schema.map((each) => compile(each, namespace, named)) };
-  if (!isObject(schema)) return named.get(`${namespace}.${String(schema)}`) ?? named.get(String(schema)) ?? { kind: String(schema), tag: String(schema) };
+  if (Array.isArray(schema))
+    return { kind: "union", tag: "", inner: schema.map((each) => compile(each, namespace, named)) };
+  if (!isObject(schema))
+    return (
+      named.get(`${namespace}.${String(schema)}`) ??
+      named.get(String(schema)) ?? { kind: String(schema), tag: String(schema) }
+    );
   const kind = String(schema.type);
-  if (kind === "array" || kind === "map") return { kind, tag: kind, inner: [compile(schema.items ?? schema.values, namespace, named)] };
+  if (kind === "array" || kind === "map")
+    return { kind, tag: kind, inner: [compile(schema.items ?? schema.values, namespace, named)] };
   if (["record", "error", "enum", "fixed"].includes(kind)) return compileNamed(schema, namespace, named);
   const type = compile(schema.type, namespace, named);
   return typeof schema.logicalType === "string" ? { ...type, logicalType: schema.logicalType } : type;
@@ -53,20 +63,36 @@ function compileNamed(schema: JsonObject, outer: string, named: Map<string, Type
   const [name, namespace] = [String(schema.name), String(schema.namespace ?? outer)];
   const tag = name.includes(".") || namespace === "" ? name : `${namespace}.${name}`;
   const fields = new Map<string, Type>();
-  const type: Type = { kind: schema.fields === undefined ? String(schema.type) : "record", tag, fields, ...(typeof schema.logicalType === "string" ? { logicalType: schema.logicalType } : {}) };
+  const type: Type = {
+    kind: schema.fields === undefined ? String(schema.type) : "record",
+    tag,
+    fields,
+    ...(typeof schema.logicalType === "string" ? { logicalType: schema.logicalType } : {}),
+  };
   // Registered before its fields, which may refer to it.
   named.set(tag, type);
-  for (const field of listOf(schema.fields).filter(isObject)) fields.set(String(field.name), compile(field.type, tag.slice(0, Math.max(0, tag.lastIndexOf("."))), named));
+  for (const field of listOf(schema.fields).filter(isObject))
+    fields.set(String(field.name), compile(field.type, tag.slice(0, Math.max(0, tag.lastIndexOf("."))), named));
   return type;
 }
 
 /** The types that could have produced a union's value. A named branch counts as a record with that one field. */
 function branchesFor(json: string, branches: Type[]): Type[] {
   if (json.startsWith("[")) return branches.filter(({ kind }) => kind === "array");
-  if (!json.startsWith("{")) return branches.filter(({ kind, logicalType }) => ["int", "long", "float", "double"].includes(kind) || logicalType === "decimal");
+  if (!json.startsWith("{"))
+    return branches.filter(
+      ({ kind, logicalType }) => ["int", "long", "float", "double"].includes(kind) || logicalType === "decimal",
+    );
   const names = membersOf(json).map(([name]) => name);
-  const wrapped = branches.map((branch): Type => ({ kind: "record", tag: "", fields: new Map([[branch.tag, branch]]) }));
-  return [...branches, ...wrapped].filter(({ kind, fields }) => kind === "map" || (kind === "record" && fields?.size === names.length && names.every((name) => fields.has(name))));
+  const wrapped = branches.map((branch): Type => ({
+    kind: "record",
+    tag: "",
+    fields: new Map([[branch.tag, branch]]),
+  }));
+  return [...branches, ...wrapped].filter(
+    ({ kind, fields }) =>
+      kind === "map" || (kind === "record" && fields?.size === names.length && names.every((name) => fields.has(name))),
+  );
 }
 
 function rewrite(json: string, type: Type | undefined, depth: number): string {
@@ -76,11 +102,23 @@ function rewrite(json: string, type: Type | undefined, depth: number): string {
     const branches = branchesFor(json, type.inner!);
     return branches.length === 1 ? rewrite(json, branches[0], depth) : json;
   }
-  if (json.startsWith("[")) return `[${elementsOf(json).map((each) => rewrite(each, type.inner?.[0], depth + 1)).join(",")}]`;
-  if (json.startsWith("{")) return `{${membersOf(json).map(([name, each]) => `${JSON.stringify(name)}:${rewrite(each, type.fields?.get(name) ?? type.inner?.[0], depth + 1)}`).join(",")}}`;
+  if (json.startsWith("["))
+    return `[${elementsOf(json)
+      .map((each) => rewrite(each, type.inner?.[0], depth + 1))
+      .join(",")}]`;
+  if (json.startsWith("{"))
+    return `{${membersOf(json)
+      .map(
+        ([name, each]) =>
+          `${JSON.stringify(name)}:${rewrite(each, type.fields?.get(name) ?? type.inner?.[0], depth + 1)}`,
+      )
+      .join(",")}}`;
   // Avro ignores a logical type on the wrong underlying type.
   const underlying = type.logicalType === "date" || type.logicalType === "time-millis" ? "int" : "long";
-  const text = type.logicalType !== undefined && type.kind === underlying && /^-?\d+$/.test(json) ? temporalText(type.logicalType, BigInt(json)) : null;
+  const text =
+    type.logicalType !== undefined && type.kind === underlying && /^-?\d+$/.test(json)
+      ? temporalText(type.logicalType, BigInt(json))
+      : null;
   return text === null ? json : `"${text}"`;
 }
 

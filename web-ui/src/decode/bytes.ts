@@ -12,7 +12,8 @@ const CHARS_A_CALL = 0x8000;
 
 export function toBase64(bytes: Uint8Array): string {
   const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += CHARS_A_CALL) parts.push(String.fromCharCode(...bytes.subarray(at, at + CHARS_A_CALL)));
+  for (let at = 0; at < bytes.length; at += CHARS_A_CALL)
+    parts.push(String.fromCharCode(...bytes.subarray(at, at + CHARS_A_CALL)));
   return btoa(parts.join(""));
 }
 

@@ -2,7 +2,15 @@ import { decode, Tag } from "cbor2";
 import { jsonOfValue, type SpecialOf } from "./packedValue";
 import type { ReadBytes } from "./reading";
 
-const specialOf: SpecialOf = (value) => (value instanceof Tag ? { named: [["tag", value.tag], ["value", value.contents]] } : null);
+const specialOf: SpecialOf = (value) =>
+  value instanceof Tag
+    ? {
+        named: [
+          ["tag", value.tag],
+          ["value", value.contents],
+        ],
+      }
+    : null;
 
 export const readCbor: ReadBytes = (bytes) => {
   try {

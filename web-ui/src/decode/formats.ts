@@ -2,4 +2,13 @@
 export const FORMATS = ["auto", "json", "text", "number", "float", "msgpack", "cbor", "hex"] as const;
 export type Format = (typeof FORMATS)[number];
 
-export const FORMAT_NAMES: Record<Format, string> = { auto: "Auto", json: "JSON", text: "Text", number: "Number", float: "Float, double", msgpack: "MessagePack", cbor: "CBOR", hex: "Bytes" };
+export const FORMAT_NAMES: Record<Format, string> = {
+  auto: "Auto",
+  json: "JSON",
+  text: "Text",
+  number: "Number",
+  float: "Float, double",
+  msgpack: "MessagePack",
+  cbor: "CBOR",
+  hex: "Bytes",
+};

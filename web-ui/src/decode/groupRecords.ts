@@ -51,7 +51,10 @@ const CLASSIC_GROUP: Kind = {
 
 const GROUP = fields({ groupId: "string" });
 const MEMBER = fields({ groupId: "string", memberId: "string" });
-const ASSIGNED: Field[] = [...fields({ topicId: "uuid", partitions: { each: "int32" } }), { name: "assignmentEpochs", type: { each: "int32" }, tag: 0 }];
+const ASSIGNED: Field[] = [
+  ...fields({ topicId: "uuid", partitions: { each: "int32" } }),
+  { name: "assignmentEpochs", type: { each: "int32" }, tag: 0 },
+];
 const consumer = (key: Field[], value: Field[]): Kind => ({ key, value, flexibleSince: 0 });
 
 /** Keyed by the type of the record key. */
@@ -59,23 +62,72 @@ const KINDS: Record<number, Kind> = {
   0: OFFSET,
   1: OFFSET,
   2: CLASSIC_GROUP,
-  3: consumer(GROUP, [{ name: "epoch", type: "int32" }, { name: "metadataHash", type: "int64", tag: 0 }, { name: "creationTimeMs", type: "int64", tag: 1 }]),
+  3: consumer(GROUP, [
+    { name: "epoch", type: "int32" },
+    { name: "metadataHash", type: "int64", tag: 0 },
+    { name: "creationTimeMs", type: "int64", tag: 1 },
+  ]),
   4: consumer(
     GROUP,
-    fields({ epoch: "int32", topics: { each: fields({ topicId: "uuid", topicName: "string", numPartitions: "int32", partitionMetadata: { each: fields({ partition: "int32", racks: { each: "string" } }) } }) } }),
+    fields({
+      epoch: "int32",
+      topics: {
+        each: fields({
+          topicId: "uuid",
+          topicName: "string",
+          numPartitions: "int32",
+          partitionMetadata: { each: fields({ partition: "int32", racks: { each: "string" } }) },
+        }),
+      },
+    }),
   ),
   5: consumer(MEMBER, [
-    ...fields({ instanceId: "string", rackId: "string", clientId: "string", clientHost: "string", subscribedTopicNames: { each: "string" }, subscribedTopicRegex: "string", rebalanceTimeoutMs: "int32", serverAssignor: "string" }),
-    { name: "classicMemberMetadata", type: fields({ sessionTimeoutMs: "int32", supportedProtocols: { each: fields({ name: "string", metadata: "bytes" }) } }), tag: 0 },
+    ...fields({
+      instanceId: "string",
+      rackId: "string",
+      clientId: "string",
+      clientHost: "string",
+      subscribedTopicNames: { each: "string" },
+      subscribedTopicRegex: "string",
+      rebalanceTimeoutMs: "int32",
+      serverAssignor: "string",
+    }),
+    {
+      name: "classicMemberMetadata",
+      type: fields({
+        sessionTimeoutMs: "int32",
+        supportedProtocols: { each: fields({ name: "string", metadata: "bytes" }) },
+      }),
+      tag: 0,
+    },
   ]),
-  6: consumer(GROUP, [{ name: "assignmentEpoch", type: "int32" }, { name: "assignmentTimestamp", type: "int64", tag: 0 }]),
-  7: consumer(MEMBER, fields({ topicPartitions: { each: fields({ topicId: "uuid", partitions: { each: "int32" } }) } })),
-  8: consumer(MEMBER, fields({ memberEpoch: "int32", previousMemberEpoch: "int32", state: "int8", assignedPartitions: { each: ASSIGNED }, partitionsPendingRevocation: { each: ASSIGNED } })),
-  16: consumer(fields({ groupId: "string", regularExpression: "string" }), fields({ topics: { each: "string" }, version: "int64", timestamp: "int64" })),
+  6: consumer(GROUP, [
+    { name: "assignmentEpoch", type: "int32" },
+    { name: "assignmentTimestamp", type: "int64", tag: 0 },
+  ]),
+  7: consumer(
+    MEMBER,
+    fields({ topicPartitions: { each: fields({ topicId: "uuid", partitions: { each: "int32" } }) } }),
+  ),
+  8: consumer(
+    MEMBER,
+    fields({
+      memberEpoch: "int32",
+      previousMemberEpoch: "int32",
+      state: "int8",
+      assignedPartitions: { each: ASSIGNED },
+      partitionsPendingRevocation: { each: ASSIGNED },
+    }),
+  ),
+  16: consumer(
+    fields({ groupId: "string", regularExpression: "string" }),
+    fields({ topics: { each: "string" }, version: "int64", timestamp: "int64" }),
+  ),
 };
 
 /** The int16 at the start of a key or a value. */
-const headOf = (bytes: Uint8Array): number => (bytes.length < 2 ? -1 : new DataView(bytes.buffer, bytes.byteOffset).getInt16(0));
+const headOf = (bytes: Uint8Array): number =>
+  bytes.length < 2 ? -1 : new DataView(bytes.buffer, bytes.byteOffset).getInt16(0);
 
 export function readGroupKey(key: Uint8Array): Reading {
   const type = headOf(key);
@@ -91,13 +143,22 @@ export function readGroupValue(key: Uint8Array | null, value: Uint8Array): Readi
   const kind = key === null ? undefined : KINDS[headOf(key)];
   if (kind === undefined) return { kind: "bytes", bytes: value };
   const version = headOf(value);
-  return written(value, "version", new WireMessage(value.subarray(2), version, version >= kind.flexibleSince), kind.value);
+  return written(
+    value,
+    "version",
+    new WireMessage(value.subarray(2), version, version >= kind.flexibleSince),
+    kind.value,
+  );
 }
 
 function written(bytes: Uint8Array, head: string, message: WireMessage, of: Field[]): Reading {
   try {
     return { kind: "json", json: `{"${head}":${headOf(bytes)},"data":${message.json(of)}}` };
   } catch (failure) {
-    return { kind: "bytes", bytes, why: `not in Kafka's format: ${failure instanceof Error ? failure.message : String(failure)}` };
+    return {
+      kind: "bytes",
+      bytes,
+      why: `not in Kafka's format: ${failure instanceof Error ? failure.message : String(failure)}`,
+    };
   }
 }

@@ -11,10 +11,16 @@ const PIECE_CHARS = 8_000;
 /** A one-line preview for a table cell. */
 export function preview(reading: Reading): string {
   switch (reading.kind) {
-    case "none": return "null";
-    case "bytes": return hexOf(reading.bytes.subarray(0, PREVIEW_BYTES_MAX)) + (reading.bytes.length > PREVIEW_BYTES_MAX ? " …" : "");
-    case "json": return cut(beginningInOneLine(reading.json, PREVIEW_CHARS_MAX + 1));
-    case "text": return cut(reading.text);
+    case "none":
+      return "null";
+    case "bytes":
+      return (
+        hexOf(reading.bytes.subarray(0, PREVIEW_BYTES_MAX)) + (reading.bytes.length > PREVIEW_BYTES_MAX ? " …" : "")
+      );
+    case "json":
+      return cut(beginningInOneLine(reading.json, PREVIEW_CHARS_MAX + 1));
+    case "text":
+      return cut(reading.text);
   }
 }
 
@@ -23,30 +29,42 @@ const cut = (text: string) => (text.length > PREVIEW_CHARS_MAX ? `${text.slice(0
 /** The whole value on one line, for line-based files. */
 export function inFull(reading: Reading): string {
   switch (reading.kind) {
-    case "none": return "";
-    case "bytes": return hexOf(reading.bytes);
-    case "json": return inOneLine(reading.json);
-    case "text": return reading.text;
+    case "none":
+      return "";
+    case "bytes":
+      return hexOf(reading.bytes);
+    case "json":
+      return inOneLine(reading.json);
+    case "text":
+      return reading.text;
   }
 }
 
 /** For the clipboard: the stored text, without formatting. */
 export function asStored(reading: Reading): string {
   switch (reading.kind) {
-    case "none": return "";
-    case "bytes": return toBase64(reading.bytes);
-    case "json": return reading.json;
-    case "text": return reading.text;
+    case "none":
+      return "";
+    case "bytes":
+      return toBase64(reading.bytes);
+    case "json":
+      return reading.json;
+    case "text":
+      return reading.text;
   }
 }
 
 /** The whole formatted value, in chunks of a few thousand characters that end at a line break where possible. */
 export function piecesOf(reading: Reading): Generator<string> {
   switch (reading.kind) {
-    case "none": return gathered([]);
-    case "bytes": return gathered(withLineEnds(hexLines(reading.bytes)));
-    case "json": return gathered(layoutOf(reading.json));
-    case "text": return gathered([reading.text]);
+    case "none":
+      return gathered([]);
+    case "bytes":
+      return gathered(withLineEnds(hexLines(reading.bytes)));
+    case "json":
+      return gathered(layoutOf(reading.json));
+    case "text":
+      return gathered([reading.text]);
   }
 }
 

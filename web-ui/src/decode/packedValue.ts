@@ -19,14 +19,24 @@ export function jsonOfValue(value: unknown, specialOf: SpecialOf): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value !== "object") return JSON.stringify(String(value));
   const of = (each: unknown) => jsonOfValue(each, specialOf);
-  const object = (members: Iterable<[string, unknown]>) => `{${Array.from(members, ([name, each]) => `${JSON.stringify(name)}:${of(each)}`).join(",")}}`;
+  const object = (members: Iterable<[string, unknown]>) =>
+    `{${Array.from(members, ([name, each]) => `${JSON.stringify(name)}:${of(each)}`).join(",")}}`;
   if (value instanceof Uint8Array) return `{"base64":"${toBase64(value)}"}`;
   if (Array.isArray(value)) return `[${value.map(of).join(",")}]`;
-  if (value instanceof Date) return JSON.stringify(Number.isNaN(value.getTime()) ? "Invalid Date" : value.toISOString());
+  if (value instanceof Date)
+    return JSON.stringify(Number.isNaN(value.getTime()) ? "Invalid Date" : value.toISOString());
   const special = specialOf(value);
   if (special !== null) return object(special.named);
-  if (value instanceof Map) return object(Array.from(value, ([name, each]): [string, unknown] => [typeof name === "string" ? name : of(name), each]));
-  return object(Object.entries(value).map(([name, each]): [string, unknown] => [name.startsWith(NAME_MARK) ? name.slice(NAME_MARK.length) : name, each]));
+  if (value instanceof Map)
+    return object(
+      Array.from(value, ([name, each]): [string, unknown] => [typeof name === "string" ? name : of(name), each]),
+    );
+  return object(
+    Object.entries(value).map(([name, each]): [string, unknown] => [
+      name.startsWith(NAME_MARK) ? name.slice(NAME_MARK.length) : name,
+      each,
+    ]),
+  );
 }
 
 const numberText = (value: number) => (Object.is(value, -0) ? "-0" : String(value));

@@ -100,7 +100,14 @@ function shortest(value: number): string {
 const readHex: ReadBytes = (bytes) => ({ kind: "bytes", bytes });
 
 /** The formats that need no library. */
-export const PLAIN = { auto: readAuto, json: readJson, text: readText, number: readNumber, float: readFloat, hex: readHex };
+export const PLAIN = {
+  auto: readAuto,
+  json: readJson,
+  text: readText,
+  number: readNumber,
+  float: readFloat,
+  hex: readHex,
+};
 
 export function read(value: Displayed, bytesReader: ReadBytes): Reading {
   const bytes = bytesOf(value);

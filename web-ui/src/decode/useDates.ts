@@ -27,7 +27,11 @@ export const datesQuery = (id: number) => ({
 
 const loaded = (results: UseQueryResult<SchemaDates>[]) => results.flatMap(({ data }) => data ?? []);
 
-function converter(schemas: SchemaDates[], keyFormat: Format, valueFormat: Format): (record: StoredRecord) => StoredRecord {
+function converter(
+  schemas: SchemaDates[],
+  keyFormat: Format,
+  valueFormat: Format,
+): (record: StoredRecord) => StoredRecord {
   const copies = new WeakMap<StoredRecord, StoredRecord>();
   const convert = (decoded: Decoded | null, format: Format): Decoded | null => {
     if (decoded === null || format !== "auto" || decoded.json.length > JSON_CHARS_MAX) return decoded;
@@ -35,7 +39,11 @@ function converter(schemas: SchemaDates[], keyFormat: Format, valueFormat: Forma
     return json === decoded.json ? decoded : { ...decoded, json };
   };
   return (record) => {
-    const copy = copies.get(record) ?? { ...record, decodedKey: convert(record.decodedKey, keyFormat), decodedValue: convert(record.decodedValue, valueFormat) };
+    const copy = copies.get(record) ?? {
+      ...record,
+      decodedKey: convert(record.decodedKey, keyFormat),
+      decodedValue: convert(record.decodedValue, valueFormat),
+    };
     copies.set(record, copy);
     return copy;
   };
@@ -45,8 +53,15 @@ function converter(schemas: SchemaDates[], keyFormat: Format, valueFormat: Forma
  * Returns a function that gives a copy of a record with dates in place of their numbers. The copy is for display only.
  * A key or value for which the user has selected a format keeps its numbers.
  */
-export function useDates(records: StoredRecord[], { keyAs = "auto", as = "auto" }: { keyAs?: Format | undefined; as?: Format | undefined } = {}): (record: StoredRecord) => StoredRecord {
-  const ids = new Set(records.flatMap(({ decodedKey, decodedValue }) => [decodedKey?.schemaId ?? [], decodedValue?.schemaId ?? []].flat()));
+export function useDates(
+  records: StoredRecord[],
+  { keyAs = "auto", as = "auto" }: { keyAs?: Format | undefined; as?: Format | undefined } = {},
+): (record: StoredRecord) => StoredRecord {
+  const ids = new Set(
+    records.flatMap(({ decodedKey, decodedValue }) =>
+      [decodedKey?.schemaId ?? [], decodedValue?.schemaId ?? []].flat(),
+    ),
+  );
   const schemas = useQueries({ queries: [...ids].slice(0, SCHEMAS_MAX).map(datesQuery), combine: loaded });
   return useMemo(() => converter(schemas, keyAs, as), [schemas, keyAs, as]);
 }

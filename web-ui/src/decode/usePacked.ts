@@ -10,7 +10,10 @@ export interface PackedReaders {
 export function usePacked(isNeeded: boolean): PackedReaders | undefined {
   const { data } = useQuery({
     queryKey: ["packed readers"],
-    queryFn: async (): Promise<PackedReaders> => ({ msgpack: (await import("./msgpack")).readMsgpack, cbor: (await import("./cbor")).readCbor }),
+    queryFn: async (): Promise<PackedReaders> => ({
+      msgpack: (await import("./msgpack")).readMsgpack,
+      cbor: (await import("./cbor")).readCbor,
+    }),
     enabled: isNeeded,
     staleTime: Number.POSITIVE_INFINITY,
   });

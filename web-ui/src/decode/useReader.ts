@@ -15,7 +15,8 @@ const GROUPS_TOPIC = "__consumer_offsets";
 const OF_TEXT: Format[] = ["auto", "json", "text"];
 
 const keyOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? viewOf(record, "key") : record.key);
-const valueOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? viewOf(record, "value") : record.value);
+const valueOf = (record: StoredRecord, format: Format) =>
+  OF_TEXT.includes(format) ? viewOf(record, "value") : record.value;
 
 /** Decoders that most topics do not need are loaded on demand. */
 async function load(format: Format): Promise<ReadBytes> {
@@ -26,12 +27,18 @@ async function load(format: Format): Promise<ReadBytes> {
 
 async function readerOf(topic: string, keyFormat: Format, valueFormat: Format): Promise<RecordReader> {
   const [readKey, readValue] = await Promise.all([load(keyFormat), load(valueFormat)]);
-  const plain: RecordReader = { key: (record) => read(keyOf(record, keyFormat), readKey), value: (record) => read(valueOf(record, valueFormat), readValue) };
+  const plain: RecordReader = {
+    key: (record) => read(keyOf(record, keyFormat), readKey),
+    value: (record) => read(valueOf(record, valueFormat), readValue),
+  };
   if (topic !== GROUPS_TOPIC) return plain;
   const { readGroupKey, readGroupValue } = await import("./groupRecords");
   return {
     key: keyFormat === "auto" ? (record) => read(record.key, readGroupKey) : plain.key,
-    value: valueFormat === "auto" ? (record) => read(record.value, (value) => readGroupValue(bytesOf(record.key), value)) : plain.value,
+    value:
+      valueFormat === "auto"
+        ? (record) => read(record.value, (value) => readGroupValue(bytesOf(record.key), value))
+        : plain.value,
   };
 }
 
@@ -39,13 +46,25 @@ async function readerOf(topic: string, keyFormat: Format, valueFormat: Format): 
 const known = (format: Format | undefined): Format => FORMATS.find((each) => each === format) ?? "auto";
 
 /** Decodes keys and values in the selected formats; null while a decoder is loading. */
-export function useReader(topic: string, keyFormat: Format | undefined, valueFormat: Format | undefined): RecordReader | null {
+export function useReader(
+  topic: string,
+  keyFormat: Format | undefined,
+  valueFormat: Format | undefined,
+): RecordReader | null {
   const [key, value] = [known(keyFormat), known(valueFormat)];
   const isPlain = topic !== GROUPS_TOPIC && key in PLAIN && value in PLAIN;
   const plain = useMemo((): RecordReader | null => {
     if (!isPlain) return null;
-    return { key: (record) => read(keyOf(record, key), PLAIN[key as keyof typeof PLAIN]), value: (record) => read(valueOf(record, value), PLAIN[value as keyof typeof PLAIN]) };
+    return {
+      key: (record) => read(keyOf(record, key), PLAIN[key as keyof typeof PLAIN]),
+      value: (record) => read(valueOf(record, value), PLAIN[value as keyof typeof PLAIN]),
+    };
   }, [isPlain, key, value]);
-  const loaded = useQuery({ queryKey: ["reader", topic === GROUPS_TOPIC, key, value], queryFn: () => readerOf(topic, key, value), enabled: !isPlain, staleTime: Number.POSITIVE_INFINITY });
+  const loaded = useQuery({
+    queryKey: ["reader", topic === GROUPS_TOPIC, key, value],
+    queryFn: () => readerOf(topic, key, value),
+    enabled: !isPlain,
+    staleTime: Number.POSITIVE_INFINITY,
+  });
   return plain ?? loaded.data ?? null;
 }

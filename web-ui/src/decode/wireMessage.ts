@@ -34,12 +34,15 @@ export class WireMessage {
    */
   json(fields: Field[]): string {
     const json = this.struct(fields);
-    if (this.at !== this.bytes.length) throw new RangeError(`${this.bytes.length - this.at} unexpected bytes after the message`);
+    if (this.at !== this.bytes.length)
+      throw new RangeError(`${this.bytes.length - this.at} unexpected bytes after the message`);
     return json;
   }
 
   private struct(fields: Field[]): string {
-    const present = fields.filter(({ since = 0, until = Number.POSITIVE_INFINITY }) => this.version >= since && this.version <= until);
+    const present = fields.filter(
+      ({ since = 0, until = Number.POSITIVE_INFINITY }) => this.version >= since && this.version <= until,
+    );
     const members = present.filter(({ tag }) => tag === undefined).map((field) => this.member(field));
     if (this.isFlexible) members.push(...this.tagged(present));
     return `{${members.join(",")}}`;
@@ -65,7 +68,9 @@ export class WireMessage {
     if (Array.isArray(type)) return this.isFlexible && this.isNullStruct() ? "null" : this.struct(type);
     if (typeof type === "object") {
       const length = this.length("int32");
-      return length < 0 ? "null" : `[${Array.from({ length }, () => (Array.isArray(type.each) ? this.struct(type.each) : this.value(type.each))).join(",")}]`;
+      return length < 0
+        ? "null"
+        : `[${Array.from({ length }, () => (Array.isArray(type.each) ? this.struct(type.each) : this.value(type.each))).join(",")}]`;
     }
     switch (type) {
       case "string": {
@@ -77,7 +82,9 @@ export class WireMessage {
         return bytes === null ? "null" : JSON.stringify(toBase64(bytes));
       }
       case "uuid":
-        return JSON.stringify(toBase64(this.take(WIDTHS.uuid)!).replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, ""));
+        return JSON.stringify(
+          toBase64(this.take(WIDTHS.uuid)!).replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, ""),
+        );
       default:
         return String(this.integer(type));
     }
@@ -92,17 +99,22 @@ export class WireMessage {
     const from = this.at;
     this.at += WIDTHS[type];
     switch (type) {
-      case "int8": return this.view.getInt8(from);
-      case "int16": return this.view.getInt16(from);
-      case "int32": return this.view.getInt32(from);
-      case "int64": return this.view.getBigInt64(from);
+      case "int8":
+        return this.view.getInt8(from);
+      case "int16":
+        return this.view.getInt16(from);
+      case "int32":
+        return this.view.getInt32(from);
+      case "int64":
+        return this.view.getBigInt64(from);
     }
   }
 
   /** -1 for null. */
   private length(plain: "int16" | "int32"): number {
     const length = this.isFlexible ? this.varint() - 1 : Number(this.integer(plain));
-    if (length > this.bytes.length - this.at) throw new RangeError(`length ${length} exceeds the remaining ${this.bytes.length - this.at} bytes`);
+    if (length > this.bytes.length - this.at)
+      throw new RangeError(`length ${length} exceeds the remaining ${this.bytes.length - this.at} bytes`);
     return length;
   }
 

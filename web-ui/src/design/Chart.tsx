@@ -51,7 +51,9 @@ function times(endMs: number, stepMs: number, length: number): number[] {
 /** Axis labels without duplicates: among equal labels, only the exact one is shown. */
 export function axisWords(values: number[], format: (value: number) => string): string[] {
   const words = values.map((value) => format(value));
-  return words.map((word, place) => (words.indexOf(word) === words.lastIndexOf(word) || Number.isInteger(values[place]) ? word : ""));
+  return words.map((word, place) =>
+    words.indexOf(word) === words.lastIndexOf(word) || Number.isInteger(values[place]) ? word : "",
+  );
 }
 
 const MINUTE_S = 60;
@@ -72,7 +74,13 @@ function usePlot(): typeof uPlot | null {
   return made?.Plot ?? null;
 }
 
-function options(width: number, height: number, names: string[], format: (value: number) => string, isFilled: boolean): uPlot.Options {
+function options(
+  width: number,
+  height: number,
+  names: string[],
+  format: (value: number) => string,
+  isFilled: boolean,
+): uPlot.Options {
   const axis: uPlot.Axis = {
     stroke: colour("--soft"),
     font: `11px ${colour("--font")}`,
@@ -86,16 +94,31 @@ function options(width: number, height: number, names: string[], format: (value:
     legend: { show: false },
     cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
     // A single value has no range on the axis.
-    scales: { x: { range: (_plot, low, high) => (high > low ? [low, high] : [high - MINUTE_S, high]) }, y: { range: (_plot, _low, high) => [0, high > 0 ? high * 1.12 : 1] } },
+    scales: {
+      x: { range: (_plot, low, high) => (high > low ? [low, high] : [high - MINUTE_S, high]) },
+      y: { range: (_plot, _low, high) => [0, high > 0 ? high * 1.12 : 1] },
+    },
     axes: [
-      { ...axis, grid: { show: false }, values: (_plot, splits, _axis, _space, stepS) => splits.map((atS) => tickWords(atS * MS_PER_S, stepS)), space: 90, size: 26 },
+      {
+        ...axis,
+        grid: { show: false },
+        values: (_plot, splits, _axis, _space, stepS) => splits.map((atS) => tickWords(atS * MS_PER_S, stepS)),
+        space: 90,
+        size: 26,
+      },
       { ...axis, size: 68, gap: 8, space: 34, values: (_plot, values) => axisWords(values, format) },
     ],
     series: [
       {},
       ...names.map((name, index): uPlot.Series => {
         const stroke = colour(`--series-${(index % SERIES_COLOURS) + 1}`);
-        return { label: name, stroke, width: 1.5, points: { show: false }, ...(isFilled && index === 0 ? { fill: `${stroke}1f` } : {}) };
+        return {
+          label: name,
+          stroke,
+          width: 1.5,
+          points: { show: false },
+          ...(isFilled && index === 0 ? { fill: `${stroke}1f` } : {}),
+        };
       }),
     ],
   };
@@ -110,7 +133,11 @@ export function Chart({ label, stepMs, endMs, lines, format, height = 190, isFil
   const Plot = usePlot();
   const names = lines.map((line) => line.name).join("\n");
   const formatting = useRef(format);
-  const drawn = useRef<{ plot: uPlot | null; endMs: number; values: Line["values"][] }>({ plot: null, endMs: 0, values: [] });
+  const drawn = useRef<{ plot: uPlot | null; endMs: number; values: Line["values"][] }>({
+    plot: null,
+    endMs: 0,
+    values: [],
+  });
   useEffect(() => {
     formatting.current = format;
   });
@@ -119,7 +146,10 @@ export function Chart({ label, stepMs, endMs, lines, format, height = 190, isFil
     const box = frame.current;
     if (box === null || Plot === null) return undefined;
     const made = new Plot(
-      { ...options(box.clientWidth, height, names.split("\n"), (value) => formatting.current(value), isFilled), hooks: { setCursor: [(shown) => setAt(shown.cursor.idx ?? null)] } },
+      {
+        ...options(box.clientWidth, height, names.split("\n"), (value) => formatting.current(value), isFilled),
+        hooks: { setCursor: [(shown) => setAt(shown.cursor.idx ?? null)] },
+      },
       [[], ...names.split("\n").map(() => [])] as uPlot.AlignedData,
       box,
     );
@@ -136,7 +166,10 @@ export function Chart({ label, stepMs, endMs, lines, format, height = 190, isFil
   useEffect(() => {
     const made = plot.current;
     if (made === null) return;
-    const isDrawn = drawn.current.plot === made && drawn.current.endMs === endMs && lines.every((line, index) => drawn.current.values[index] === line.values);
+    const isDrawn =
+      drawn.current.plot === made &&
+      drawn.current.endMs === endMs &&
+      lines.every((line, index) => drawn.current.values[index] === line.values);
     if (isDrawn) return;
     drawn.current = { plot: made, endMs, values: lines.map((line) => line.values) };
     made.setData([times(endMs, stepMs, lines[0]?.values.length ?? 0), ...drawn.current.values] as uPlot.AlignedData);

@@ -49,10 +49,21 @@ function usePlan<P extends Planned>(change: Change | null) {
   const cache = useQueryClient();
   const body = change?.body instanceof File ? [change.body.name, change.body.lastModified] : change?.body;
   const request = JSON.stringify([change?.method, change?.path, body]);
-  const options = { queryKey: ["plan", useId(), request], queryFn: () => dryRun<P>(change!), staleTime: Number.POSITIVE_INFINITY, gcTime: 0, retry: false };
+  const options = {
+    queryKey: ["plan", useId(), request],
+    queryFn: () => dryRun<P>(change!),
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+    retry: false,
+  };
   const isSettled = useSettled(request) === request;
   const query = useQuery({ ...options, enabled: change?.isPlanned === true && isSettled });
-  return { request, plan: query.data, problem: failureOf(query), refresh: () => void cache.resetQueries({ queryKey: options.queryKey }) };
+  return {
+    request,
+    plan: query.data,
+    problem: failureOf(query),
+    refresh: () => void cache.resetQueries({ queryKey: options.queryKey }),
+  };
 }
 
 /**
@@ -60,7 +71,21 @@ function usePlan<P extends Planned>(change: Change | null) {
  * its target changes while the dialog is open. Navigation closes the dialog.
  */
 export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
-  const { title, onClose, change, apply, mismatch, isConfirmed = true, command, children, action, isDanger = false, wide = false, isSecret = false, onDone } = props;
+  const {
+    title,
+    onClose,
+    change,
+    apply,
+    mismatch,
+    isConfirmed = true,
+    command,
+    children,
+    action,
+    isDanger = false,
+    wide = false,
+    isSecret = false,
+    onDone,
+  } = props;
   const { request, plan, problem: rejection, refresh } = usePlan<P>(change);
   const hasLeft = useClosedByNavigation(onClose);
   const requestFor = (planned: P): Change | null => {
@@ -79,12 +104,14 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
   useEffect(() => reset(), [request, reset]);
 
   const difference = plan === undefined ? null : (mismatch?.(plan) ?? null);
-  const problem = typeof difference === "string" ? targetChanged(difference) : (difference ?? rejection ?? sending.problem);
+  const problem =
+    typeof difference === "string" ? targetChanged(difference) : (difference ?? rejection ?? sending.problem);
   const isOutdated = rejection !== null || sending.problem?.error_code === PLAN_CHANGED;
   // Nothing can be confirmed before its plan is displayed.
   const shown = plan === undefined ? (change?.isPlanned === true ? null : change) : requestFor(plan);
   const isBlocked = shown === null || !isConfirmed || isOutdated || difference !== null;
-  const from = <T,>(given: FromPlan<P, T>): T => (typeof given === "function" ? (given as (plan: P | undefined) => T)(plan) : given);
+  const from = <T,>(given: FromPlan<P, T>): T =>
+    typeof given === "function" ? (given as (plan: P | undefined) => T)(plan) : given;
   return (
     <Dialog
       title={title}
@@ -94,7 +121,13 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button data-action data-planned={change?.isPlanned !== true || plan !== undefined} look={isDanger || plan?.effects?.some((effect) => effect.is_loss) === true ? "danger" : "primary"} disabled={isBlocked || isRunning} onClick={() => sending.run()}>
+          <Button
+            data-action
+            data-planned={change?.isPlanned !== true || plan !== undefined}
+            look={isDanger || plan?.effects?.some((effect) => effect.is_loss) === true ? "danger" : "primary"}
+            disabled={isBlocked || isRunning}
+            onClick={() => sending.run()}
+          >
             {isRunning ? "Sending …" : from(action)}
           </Button>
         </>

@@ -10,7 +10,13 @@ export function Button({ look = "plain", className = "", type = "button", ...res
 }
 
 /** A choice among a few options, all of them visible. */
-export function Segmented<T extends string>(props: { label: string; value: T; options: readonly T[]; onChange: (value: T) => void; names?: Partial<Record<T, ReactNode>> }) {
+export function Segmented<T extends string>(props: {
+  label: string;
+  value: T;
+  options: readonly T[];
+  onChange: (value: T) => void;
+  names?: Partial<Record<T, ReactNode>>;
+}) {
   const { label, value, options, onChange, names = {} } = props;
   return (
     <div className={styles.segmented} role="group" aria-label={label}>
@@ -26,7 +32,12 @@ export function Segmented<T extends string>(props: { label: string; value: T; op
 const SEARCH_WAIT_MS = 150;
 
 /** A search box. `/` focuses the first one of a page. The text is reported when typing pauses. */
-export function Search(props: { value: string; onChange: (value: string) => void; placeholder: string; width?: number }) {
+export function Search(props: {
+  value: string;
+  onChange: (value: string) => void;
+  placeholder: string;
+  width?: number;
+}) {
   const { value, onChange, placeholder, width = 240 } = props;
   const [text, setText] = useState(value);
   const told = useRef(value);
@@ -66,9 +77,19 @@ export function Search(props: { value: string; onChange: (value: string) => void
   );
 }
 
-export function Select<T extends string>(props: { label: string; value: T; options: readonly { value: T; name: string }[]; onChange: (value: T) => void }) {
+export function Select<T extends string>(props: {
+  label: string;
+  value: T;
+  options: readonly { value: T; name: string }[];
+  onChange: (value: T) => void;
+}) {
   return (
-    <select aria-label={props.label} className={styles.select} value={props.value} onChange={(event) => props.onChange(event.target.value as T)}>
+    <select
+      aria-label={props.label}
+      className={styles.select}
+      value={props.value}
+      onChange={(event) => props.onChange(event.target.value as T)}
+    >
       {props.options.map((option) => (
         <option key={option.value} value={option.value}>
           {option.name}
@@ -93,7 +114,15 @@ const COPIED_MS = 1_200;
 /**
  * @param text a function if the text is expensive to build
  */
-export function Copy({ text, children = "Copy", look = "quiet" }: { text: string | (() => string); children?: ReactNode; look?: ButtonProps["look"] }) {
+export function Copy({
+  text,
+  children = "Copy",
+  look = "quiet",
+}: {
+  text: string | (() => string);
+  children?: ReactNode;
+  look?: ButtonProps["look"];
+}) {
   const [outcome, setOutcome] = useState<"Copied" | "Copy failed" | null>(null);
   useEffect(() => {
     if (outcome === null) return undefined;
@@ -101,7 +130,15 @@ export function Copy({ text, children = "Copy", look = "quiet" }: { text: string
     return () => clearTimeout(timer);
   }, [outcome]);
   return (
-    <Button look={look} onClick={(event) => void copy(typeof text === "string" ? text : text(), event.currentTarget).then(() => setOutcome("Copied"), () => setOutcome("Copy failed"))}>
+    <Button
+      look={look}
+      onClick={(event) =>
+        void copy(typeof text === "string" ? text : text(), event.currentTarget).then(
+          () => setOutcome("Copied"),
+          () => setOutcome("Copy failed"),
+        )
+      }
+    >
       <span aria-live="polite">{outcome ?? children}</span>
     </Button>
   );

@@ -6,7 +6,15 @@ import styles from "./Dialog.module.css";
 /**
  * @param isRead whether it is mostly text, in which case focus starts at the top instead of at the first control
  */
-export function Dialog(props: { title: string; open: boolean; onClose: () => void; children: ReactNode; footer?: ReactNode; wide?: boolean; isRead?: boolean }) {
+export function Dialog(props: {
+  title: string;
+  open: boolean;
+  onClose: () => void;
+  children: ReactNode;
+  footer?: ReactNode;
+  wide?: boolean;
+  isRead?: boolean;
+}) {
   const opener = useRef<Element | null>(null);
   const onOpenAutoFocus = (event: Event) => {
     opener.current = document.activeElement;
@@ -22,7 +30,12 @@ export function Dialog(props: { title: string; open: boolean; onClose: () => voi
     <Radix.Root open={props.open} onOpenChange={(open) => !open && props.onClose()}>
       <Radix.Portal>
         <Radix.Overlay className={styles.veil} />
-        <Radix.Content className={`${styles.dialog} ${props.wide === true ? styles.wide : ""}`} aria-describedby={undefined} onOpenAutoFocus={onOpenAutoFocus} onCloseAutoFocus={onCloseAutoFocus}>
+        <Radix.Content
+          className={`${styles.dialog} ${props.wide === true ? styles.wide : ""}`}
+          aria-describedby={undefined}
+          onOpenAutoFocus={onOpenAutoFocus}
+          onCloseAutoFocus={onCloseAutoFocus}
+        >
           <Radix.Title className={styles.title}>{props.title}</Radix.Title>
           <div className={styles.body}>{props.children}</div>
           {props.footer !== undefined && <div className={styles.footer}>{props.footer}</div>}

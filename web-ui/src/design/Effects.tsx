@@ -5,7 +5,9 @@ import { Notice } from "./Panel";
 export function Effects({ effects }: { effects: Effect[] }) {
   return (
     <div data-effects>
-      {effects.map(({ text, is_loss: isLoss }) => (isLoss ? <Notice key={text}>{text}</Notice> : <p key={text}>{text}</p>))}
+      {effects.map(({ text, is_loss: isLoss }) =>
+        isLoss ? <Notice key={text}>{text}</Notice> : <p key={text}>{text}</p>,
+      )}
     </div>
   );
 }

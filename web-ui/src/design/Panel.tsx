@@ -4,7 +4,14 @@ import styles from "./Panel.module.css";
 import { Shape } from "./Status";
 
 /** A titled panel. Content that is too wide scrolls inside it. */
-export function Panel(props: { title?: ReactNode; note?: ReactNode; actions?: ReactNode; children: ReactNode; flush?: boolean; wide?: boolean }) {
+export function Panel(props: {
+  title?: ReactNode;
+  note?: ReactNode;
+  actions?: ReactNode;
+  children: ReactNode;
+  flush?: boolean;
+  wide?: boolean;
+}) {
   const { title, note, actions, children, flush = false, wide = false } = props;
   return (
     <section className={`${styles.panel} ${wide ? styles.wide : ""}`}>

@@ -29,18 +29,43 @@ export function thinned(values: readonly (number | null)[], lengthMax: number): 
   const thin: (number | null)[] = [];
   // Start from the newest value, so that buckets do not shift as the series advances.
   for (let end = values.length; end > 0; end -= bucket) {
-    const known = values.slice(Math.max(0, end - bucket), end).filter((value): value is number => value !== null && value !== undefined);
+    const known = values
+      .slice(Math.max(0, end - bucket), end)
+      .filter((value): value is number => value !== null && value !== undefined);
     thin.push(known.length === 0 ? null : Math.max(...known));
   }
   return thin.toReversed();
 }
 
-export function Spark({ values, height = 28, colour = "var(--series-1)" }: { values: readonly (number | null)[]; height?: number; colour?: string }) {
+export function Spark({
+  values,
+  height = 28,
+  colour = "var(--series-1)",
+}: {
+  values: readonly (number | null)[];
+  height?: number;
+  colour?: string;
+}) {
   const path = sparkPath(thinned(values, WIDTH), WIDTH, height - 2);
   return (
-    <svg className={styles.spark} viewBox={`0 -1 ${WIDTH} ${height}`} height={height} preserveAspectRatio="none" aria-hidden="true">
-      {path !== "" && !path.slice(1).includes("M") && <path d={`${path}L${WIDTH} ${height}L0 ${height}Z`} fill={colour} opacity="0.12" />}
-      <path d={path} fill="none" stroke={colour} strokeWidth="1.4" strokeLinejoin="round" vectorEffect="non-scaling-stroke" />
+    <svg
+      className={styles.spark}
+      viewBox={`0 -1 ${WIDTH} ${height}`}
+      height={height}
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
+      {path !== "" && !path.slice(1).includes("M") && (
+        <path d={`${path}L${WIDTH} ${height}L0 ${height}Z`} fill={colour} opacity="0.12" />
+      )}
+      <path
+        d={path}
+        fill="none"
+        stroke={colour}
+        strokeWidth="1.4"
+        strokeLinejoin="round"
+        vectorEffect="non-scaling-stroke"
+      />
     </svg>
   );
 }

@@ -11,7 +11,14 @@ const WORDS: Record<Signal, string> = { ok: "healthy", warn: "warning", bad: "pr
  */
 export function Shape({ signal, size = 10, title }: { signal: Signal; size?: number; title?: string }) {
   return (
-    <svg className={`${styles.shape} ${styles[signal]}`} width={size} height={size} viewBox="0 0 12 12" role="img" aria-label={title ?? WORDS[signal]}>
+    <svg
+      className={`${styles.shape} ${styles[signal]}`}
+      width={size}
+      height={size}
+      viewBox="0 0 12 12"
+      role="img"
+      aria-label={title ?? WORDS[signal]}
+    >
       {signal === "ok" && <circle cx="6" cy="6" r="4.6" />}
       {signal === "warn" && <path d="M6 .9 11.6 11H.4Z" />}
       {signal === "bad" && <rect x="1.1" y="1.1" width="9.8" height="9.8" rx="1.6" />}

@@ -63,13 +63,28 @@ export function nextSort<Row>(current: Sort | undefined, column: Column<Row>): S
 }
 
 function forPhone<Row>(columns: Column<Row>[]): Column<Row>[] {
-  const first = columns.flatMap((column) => (column.narrowWidth === undefined ? [] : [{ ...column, width: column.narrowWidth }]));
+  const first = columns.flatMap((column) =>
+    column.narrowWidth === undefined ? [] : [{ ...column, width: column.narrowWidth }],
+  );
   return [...first, ...columns.filter((column) => column.narrowWidth === undefined)];
 }
 
 /** A virtualized table, which renders only the visible rows. */
 export function Table<Row>(props: TableProps<Row>) {
-  const { label, count, rowAt, keyAt, sort, onSort, height, rowHeight = ROW_HEIGHT_PX, onRange, onRow, isMarked, empty } = props;
+  const {
+    label,
+    count,
+    rowAt,
+    keyAt,
+    sort,
+    onSort,
+    height,
+    rowHeight = ROW_HEIGHT_PX,
+    onRange,
+    onRow,
+    isMarked,
+    empty,
+  } = props;
   const isNarrow = useNarrow();
   const columns = useMemo(() => (isNarrow ? forPhone(props.columns) : props.columns), [isNarrow, props.columns]);
   const body = useRef<HTMLDivElement>(null);
@@ -93,7 +108,9 @@ export function Table<Row>(props: TableProps<Row>) {
   });
   const press = useCallback((row: Row) => pressed.current?.(row), []);
   const tracks = columns.map(track).join(" ");
-  const drawn = isVirtual ? virtual.getVirtualItems().map((item) => item.index) : Array.from({ length: count }, (_, index) => index);
+  const drawn = isVirtual
+    ? virtual.getVirtualItems().map((item) => item.index)
+    : Array.from({ length: count }, (_, index) => index);
   const firstTop = isVirtual ? (virtual.getVirtualItems()[0]?.start ?? 0) : 0;
 
   return (
@@ -105,7 +122,13 @@ export function Table<Row>(props: TableProps<Row>) {
       role="region"
       aria-label={label}
     >
-      <div role="table" aria-label={label} aria-rowcount={count + 1} className={styles.table} style={{ minWidth: minWidthPx(columns), ["--tracks" as string]: tracks }}>
+      <div
+        role="table"
+        aria-label={label}
+        aria-rowcount={count + 1}
+        className={styles.table}
+        style={{ minWidth: minWidthPx(columns), ["--tracks" as string]: tracks }}
+      >
         <div role="rowgroup" className={styles.headGroup}>
           <div role="row" className={styles.head}>
             {columns.map((column) => (
@@ -164,7 +187,9 @@ function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyR
       style={{ height }}
       tabIndex={onPress === undefined ? undefined : 0}
       onClick={isPressable ? () => onPress(row) : undefined}
-      onKeyDown={isPressable ? (event) => event.target === event.currentTarget && onKey(event, () => onPress(row)) : undefined}
+      onKeyDown={
+        isPressable ? (event) => event.target === event.currentTarget && onKey(event, () => onPress(row)) : undefined
+      }
     >
       {columns.map((column) => (
         <div key={column.key} role="cell" className={column.numeric === true ? styles.numeric : styles.cell}>
@@ -178,11 +203,24 @@ function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyR
 /** Re-rendered only when the row or the columns change, so scrolling renders only newly visible rows. */
 const BodyRow = memo(DrawnRow) as typeof DrawnRow;
 
-function Heading<Row>({ column, sort, onSort }: { column: Column<Row>; sort: Sort | undefined; onSort: ((sort: Sort) => void) | undefined }) {
+function Heading<Row>({
+  column,
+  sort,
+  onSort,
+}: {
+  column: Column<Row>;
+  sort: Sort | undefined;
+  onSort: ((sort: Sort) => void) | undefined;
+}) {
   const isSorted = sort?.key === column.key;
   const direction = isSorted ? (sort.order === "asc" ? "ascending" : "descending") : undefined;
   return (
-    <div role="columnheader" aria-sort={direction} className={column.numeric === true ? styles.numeric : styles.cell} title={column.hint}>
+    <div
+      role="columnheader"
+      aria-sort={direction}
+      className={column.numeric === true ? styles.numeric : styles.cell}
+      title={column.hint}
+    >
       {column.sortable === true && onSort !== undefined ? (
         <button type="button" onClick={() => onSort(nextSort(sort, column))}>
           {column.title}

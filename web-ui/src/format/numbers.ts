@@ -50,7 +50,9 @@ export function readInteger(typed: string): string | null {
 }
 
 export function perSecond(value: number | null | undefined): string {
-  return value === null || value === undefined ? "–" : `${count(Math.abs(value) >= 10 ? Math.round(value) : Math.round(value * 10) / 10)}/s`;
+  return value === null || value === undefined
+    ? "–"
+    : `${count(Math.abs(value) >= 10 ? Math.round(value) : Math.round(value * 10) / 10)}/s`;
 }
 
 export function bytesPerSecond(value: number | null | undefined): string {

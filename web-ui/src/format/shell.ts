@@ -5,7 +5,8 @@ import { gatewayAddress } from "../api/gateway";
 export type ShellCommand = string & { readonly isQuoted: true };
 
 /** One word for a POSIX shell. zsh expands a leading equals sign. */
-export const shellWord = (text: string): string => (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+export const shellWord = (text: string): string =>
+  /^[\w@%+:,./-][\w@%+=:,./-]*$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 
 export const shellCommand = (...words: string[]): ShellCommand => words.map(shellWord).join(" ") as ShellCommand;
 
@@ -17,10 +18,14 @@ type Options = Record<string, string | number | boolean | null | string[]>;
  * with a hyphen are not mistaken for options.
  */
 export function taffrail(subcommand: string, names: string[], options: Options = {}): ShellCommand {
-  const words = Object.entries("--connect" in options ? options : { ...options, "--http": gatewayAddress() }).flatMap(([option, given]) => {
-    if (given === null || typeof given === "boolean") return given === true ? [option] : [];
-    return [given].flat().flatMap((value) => (String(value).startsWith("-") ? [`${option}=${value}`] : [option, String(value)]));
-  });
+  const words = Object.entries("--connect" in options ? options : { ...options, "--http": gatewayAddress() }).flatMap(
+    ([option, given]) => {
+      if (given === null || typeof given === "boolean") return given === true ? [option] : [];
+      return [given]
+        .flat()
+        .flatMap((value) => (String(value).startsWith("-") ? [`${option}=${value}`] : [option, String(value)]));
+    },
+  );
   const rest = names.some((name) => name.startsWith("-")) ? [...words, "--", ...names] : [...names, ...words];
   return shellCommand("./taffrail", ...subcommand.split(" "), ...rest);
 }

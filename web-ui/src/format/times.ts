@@ -63,7 +63,8 @@ export function day(timeMs: number): string {
 /** A record without a timestamp has -1, which the API formats as a time in 1969. */
 export const hasTime = (timestamp: string): boolean => Date.parse(timestamp) >= 0;
 
-export const recordTime = (timestamp: string, format: (timeMs: number) => string = dateTime): string => (hasTime(timestamp) ? format(Date.parse(timestamp)) : "none");
+export const recordTime = (timestamp: string, format: (timeMs: number) => string = dateTime): string =>
+  hasTime(timestamp) ? format(Date.parse(timestamp)) : "none";
 
 export function dateTime(timeMs: number): string {
   return `${day(timeMs)} ${clockMs(timeMs)}`;

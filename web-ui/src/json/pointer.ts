@@ -30,6 +30,8 @@ export function fieldsOf(json: string, above = "", depth = 0): string[] {
 }
 
 /** Splits a comma-separated list of pointers from the URL. Each starts with a slash. */
-export const pointersIn = (word: string | undefined): string[] => (word === undefined ? [] : word.split(/,(?=\/)/).filter((pointer) => pointer.startsWith("/")));
+export const pointersIn = (word: string | undefined): string[] =>
+  word === undefined ? [] : word.split(/,(?=\/)/).filter((pointer) => pointer.startsWith("/"));
 
-export const inOneWord = (pointers: string[]): string | undefined => (pointers.length === 0 ? undefined : pointers.join(","));
+export const inOneWord = (pointers: string[]): string | undefined =>
+  pointers.length === 0 ? undefined : pointers.join(",");

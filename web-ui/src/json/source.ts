@@ -48,7 +48,7 @@ function endOfToken(text: string, at: number): number {
 }
 
 function* tokens(text: string): Generator<string> {
-  for (let at = behindSpace(text, 0); at < text.length; ) {
+  for (let at = behindSpace(text, 0); at < text.length;) {
     const end = endOfToken(text, at);
     yield text.slice(at, end);
     at = behindSpace(text, end);

@@ -213,7 +213,11 @@ export class LiveConnection {
     const subscription = frame.id === undefined ? undefined : this.subscriptions.get(frame.id);
     if (frame.id === undefined || subscription === undefined) return;
     if (frame.type === "error") {
-      this.refused(frame.id, subscription, frame.problem ?? { title: "Request failed", status: 500, detail: "The gateway did not report a reason." });
+      this.refused(
+        frame.id,
+        subscription,
+        frame.problem ?? { title: "Request failed", status: 500, detail: "The gateway did not report a reason." },
+      );
       return;
     }
     if (frame.type === "snapshot") {

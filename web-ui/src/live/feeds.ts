@@ -6,7 +6,17 @@ import { LiveConnection, type Surroundings } from "./connection";
 import { appendSeries, mergePatch, prependNew } from "./merge";
 
 export type Params = Record<string, string | number | boolean>;
-export type Channel = "overview" | "nodes" | "broker" | "topics" | "topic" | "groups" | "group" | "transactions" | "events" | "series";
+export type Channel =
+  | "overview"
+  | "nodes"
+  | "broker"
+  | "topics"
+  | "topic"
+  | "groups"
+  | "group"
+  | "transactions"
+  | "events"
+  | "series";
 
 const EVENTS_MAX = 2_000;
 
@@ -14,10 +24,13 @@ const EVENTS_MAX = 2_000;
 export function pathOf(channel: Channel, params: Params): string {
   const { name, ...query } = params;
   const base =
-    channel === "topic" ? `/ui/v1/topics/${encodeURIComponent(String(name))}`
-    : channel === "group" ? `/ui/v1/groups/${encodeURIComponent(String(name))}`
-    : channel === "broker" ? `/ui/v1/brokers/${encodeURIComponent(String(name))}`
-    : `/ui/v1/${channel}`;
+    channel === "topic"
+      ? `/ui/v1/topics/${encodeURIComponent(String(name))}`
+      : channel === "group"
+        ? `/ui/v1/groups/${encodeURIComponent(String(name))}`
+        : channel === "broker"
+          ? `/ui/v1/brokers/${encodeURIComponent(String(name))}`
+          : `/ui/v1/${channel}`;
   const text = new URLSearchParams(Object.entries(query).map(([key, value]) => [key, String(value)])).toString();
   return text === "" ? base : `${base}?${text}`;
 }
@@ -71,8 +84,19 @@ export class Feeds {
 
   /** Why some data in use could not be refreshed, whether it is live or queried; null if all of it is current. */
   staleReason = (): string | null => {
-    const failed = this.cache.getQueryCache().findAll({ type: "active" }).filter(({ state }) => state.error !== null && state.data !== undefined);
-    return [...this.staleReasons.values(), ...failed.map(({ state }) => problemFrom(state.error)).filter((problem) => !isPermanent(problem)).map(({ detail }) => detail)][0] ?? null;
+    const failed = this.cache
+      .getQueryCache()
+      .findAll({ type: "active" })
+      .filter(({ state }) => state.error !== null && state.data !== undefined);
+    return (
+      [
+        ...this.staleReasons.values(),
+        ...failed
+          .map(({ state }) => problemFrom(state.error))
+          .filter((problem) => !isPermanent(problem))
+          .map(({ detail }) => detail),
+      ][0] ?? null
+    );
   };
 
   watchStale = (watcher: () => void): (() => void) => {

@@ -11,10 +11,12 @@ export interface Difference {
   words: string[];
 }
 
-const isWithin = (path: string, outer: string) => outer !== "" && path.startsWith(outer) && ".[{".includes(path[outer.length] ?? " ");
+const isWithin = (path: string, outer: string) =>
+  outer !== "" && path.startsWith(outer) && ".[{".includes(path[outer.length] ?? " ");
 
 /** Fields nested in an added or removed field are not listed again. */
-const outermost = (fields: Field[]) => fields.filter((field) => !fields.some((other) => isWithin(field.path, other.path)));
+const outermost = (fields: Field[]) =>
+  fields.filter((field) => !fields.some((other) => isWithin(field.path, other.path)));
 
 const inWords = (field: Field) => [field.type, field.presence].filter(Boolean).join(", ");
 
@@ -32,8 +34,16 @@ export function differences(before: Field[], after: Field[]): Difference[] {
     return words.length === 0 ? [] : [{ kind: "changed", path: field.path, words }];
   });
   return [
-    ...outermost(after.filter((field) => !old.has(field.path))).map((field): Difference => ({ kind: "added", path: field.path, words: [inWords(field)] })),
-    ...outermost(before.filter((field) => !now.has(field.path))).map((field): Difference => ({ kind: "removed", path: field.path, words: [inWords(field)] })),
+    ...outermost(after.filter((field) => !old.has(field.path))).map((field): Difference => ({
+      kind: "added",
+      path: field.path,
+      words: [inWords(field)],
+    })),
+    ...outermost(before.filter((field) => !now.has(field.path))).map((field): Difference => ({
+      kind: "removed",
+      path: field.path,
+      words: [inWords(field)],
+    })),
     ...changed,
   ];
 }
@@ -64,7 +74,9 @@ export function lineDifferences(before: string, after: string): Line[] {
       .slice(0, -1)
       .map((text): Line => ({ sign: added ? "+" : removed ? "−" : " ", text })),
   );
-  const isNear = lines.map((_, index) => lines.slice(Math.max(0, index - CONTEXT_LINES), index + CONTEXT_LINES + 1).some((line) => line.sign !== " "));
+  const isNear = lines.map((_, index) =>
+    lines.slice(Math.max(0, index - CONTEXT_LINES), index + CONTEXT_LINES + 1).some((line) => line.sign !== " "),
+  );
   return lines.flatMap((line, index): Line[] => {
     if (isNear[index]) return [line];
     return index === 0 || isNear[index - 1] ? [{ sign: "…", text: "" }] : [];

@@ -17,7 +17,8 @@ class Numeral {
 export type Json = string | Numeral | boolean | null | Json[] | { [name: string]: Json };
 export type JsonObject = { [name: string]: Json };
 
-export const isObject = (value: Json | undefined): value is JsonObject => typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Numeral);
+export const isObject = (value: Json | undefined): value is JsonObject =>
+  typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Numeral);
 export const listOf = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
 const below = (path: string, name: string) => (path === "" ? name : `${path}.${name}`);
 const docOf = (text: Json | undefined) => (typeof text === "string" ? { doc: text } : {});
@@ -30,7 +31,10 @@ export function parse(source: string): Json {
 
 export function literal(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(",")}]`;
-  if (isObject(value)) return `{${Object.entries(value).map(([name, each]) => `${JSON.stringify(name)}:${literal(each)}`).join(",")}}`;
+  if (isObject(value))
+    return `{${Object.entries(value)
+      .map(([name, each]) => `${JSON.stringify(name)}:${literal(each)}`)
+      .join(",")}}`;
   return value instanceof Numeral ? String(value) : JSON.stringify(value);
 }
 
@@ -50,7 +54,9 @@ export function fieldsOf(language: Language, text: string): Field[] | null {
 }
 
 function avroFields(schema: Json): Field[] {
-  const fields: Field[] = [{ path: "", type: avroWords(schema), presence: "", ...(isObject(schema) ? docOf(schema.doc) : {}) }];
+  const fields: Field[] = [
+    { path: "", type: avroWords(schema), presence: "", ...(isObject(schema) ? docOf(schema.doc) : {}) },
+  ];
   addAvro(schema, "", fields);
   return fields;
 }
@@ -64,7 +70,12 @@ function addAvro(schema: Json | undefined, path: string, found: Field[]): void {
   for (const field of listOf(schema.fields)) {
     if (!isObject(field)) continue;
     const place = below(path, String(field.name));
-    found.push({ path: place, type: avroWords(field.type), presence: field.default === undefined ? "no default" : `default ${literal(field.default)}`, ...docOf(field.doc) });
+    found.push({
+      path: place,
+      type: avroWords(field.type),
+      presence: field.default === undefined ? "no default" : `default ${literal(field.default)}`,
+      ...docOf(field.doc),
+    });
     addAvro(field.type, place, found);
   }
 }
@@ -97,7 +108,20 @@ function avroWords(type: Json | undefined): string {
 const inBrackets = (words: string) => (words.includes(" or ") ? `(${words})` : words);
 
 /** The constraints that are shown after the type, each with its value. */
-const RULES = ["format", "pattern", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "minLength", "maxLength", "minItems", "maxItems", "uniqueItems"];
+const RULES = [
+  "format",
+  "pattern",
+  "minimum",
+  "maximum",
+  "exclusiveMinimum",
+  "exclusiveMaximum",
+  "multipleOf",
+  "minLength",
+  "maxLength",
+  "minItems",
+  "maxItems",
+  "uniqueItems",
+];
 /** Limits the work on references that add no fields. */
 const STEPS_MAX = 50 * FIELDS_MAX;
 
@@ -109,7 +133,12 @@ interface Walk {
 
 function jsonFields(root: Json): Field[] {
   const walk: Walk = { root, stepsLeft: STEPS_MAX, found: [] };
-  walk.found.push({ path: "", type: jsonWords(root, walk), presence: "", ...(isObject(root) ? docOf(root.description) : {}) });
+  walk.found.push({
+    path: "",
+    type: jsonWords(root, walk),
+    presence: "",
+    ...(isObject(root) ? docOf(root.description) : {}),
+  });
   addJson(root, "", [], walk);
   return walk.found;
 }
@@ -117,8 +146,14 @@ function jsonFields(root: Json): Field[] {
 /** The target of a reference within the schema; undefined if there is none. */
 export function target({ $ref }: JsonObject, root: Json): Json | undefined {
   if (typeof $ref !== "string" || !/^#(\/|$)/.test($ref)) return undefined;
-  const steps = $ref.split("/").slice(1).map((step) => decodeURIComponent(step).replaceAll("~1", "/").replaceAll("~0", "~"));
-  return steps.reduce<Json | undefined>((found, step) => (Array.isArray(found) ? found[Number(step)] : isObject(found) ? found[step] : undefined), root);
+  const steps = $ref
+    .split("/")
+    .slice(1)
+    .map((step) => decodeURIComponent(step).replaceAll("~1", "/").replaceAll("~0", "~"));
+  return steps.reduce<Json | undefined>(
+    (found, step) => (Array.isArray(found) ? found[Number(step)] : isObject(found) ? found[step] : undefined),
+    root,
+  );
 }
 
 /** @param outer the schemas that contain this one: a recursive type is not expanded again */
@@ -132,12 +167,23 @@ function addJson(schema: Json | undefined, path: string, outer: Json[], walk: Wa
     const referenced = isObject(property) ? target(property, walk.root) : undefined;
     const about = { ...(isObject(referenced) ? referenced : {}), ...(isObject(property) ? property : {}) };
     const standard = about.default === undefined ? "" : `, default ${literal(about.default)}`;
-    walk.found.push({ path: place, type: jsonWords(property, walk), presence: (required.has(name) ? "required" : "optional") + standard, ...docOf(about.description) });
+    walk.found.push({
+      path: place,
+      type: jsonWords(property, walk),
+      presence: (required.has(name) ? "required" : "optional") + standard,
+      ...docOf(about.description),
+    });
     addJson(property, place, within, walk);
   }
   addJson(schema.items, `${path}[]`, within, walk);
   addJson(schema.additionalProperties, `${path}{}`, within, walk);
-  for (const each of [target(schema, walk.root), ...listOf(schema.allOf), ...listOf(schema.anyOf), ...listOf(schema.oneOf)]) addJson(each, path, within, walk);
+  for (const each of [
+    target(schema, walk.root),
+    ...listOf(schema.allOf),
+    ...listOf(schema.anyOf),
+    ...listOf(schema.oneOf),
+  ])
+    addJson(each, path, within, walk);
 }
 
 /** @param named the referenced schemas that are being described */
@@ -149,19 +195,29 @@ function jsonWords(schema: Json | undefined, walk: Walk, named: Json[] = []): st
   if (typeof schema.$ref === "string") {
     const name = schema.$ref.slice(schema.$ref.lastIndexOf("/") + 1);
     const referenced = target(schema, walk.root);
-    return [referenced === undefined || named.includes(referenced) ? name : `${name} (${jsonWords(referenced, walk, [...named, referenced])})`, ...rules].join(", ");
+    return [
+      referenced === undefined || named.includes(referenced)
+        ? name
+        : `${name} (${jsonWords(referenced, walk, [...named, referenced])})`,
+      ...rules,
+    ].join(", ");
   }
   if (schema.const !== undefined) return literal(schema.const);
   if (Array.isArray(schema.enum)) return schema.enum.map(literal).join(" or ");
   const either = [...listOf(schema.anyOf), ...listOf(schema.oneOf)];
   const types = schema.type === undefined ? [] : Array.isArray(schema.type) ? schema.type : [schema.type];
-  const all = [...types.map((type) => typeWords(String(type), schema, words)), ...either.map(words), ...(listOf(schema.allOf).length > 0 ? [listOf(schema.allOf).map(words).join(" and ")] : [])];
+  const all = [
+    ...types.map((type) => typeWords(String(type), schema, words)),
+    ...either.map(words),
+    ...(listOf(schema.allOf).length > 0 ? [listOf(schema.allOf).map(words).join(" and ")] : []),
+  ];
   return [all.length === 0 ? "any" : all.join(" or "), ...rules].join(", ");
 }
 
 function typeWords(type: string, schema: JsonObject, words: (schema: Json | undefined) => string): string {
   if (type === "array" && schema.items !== undefined) return `array of ${inBrackets(words(schema.items))}`;
   if (type !== "object") return type;
-  if (isObject(schema.additionalProperties) && schema.properties === undefined) return `map of ${inBrackets(words(schema.additionalProperties))}`;
+  if (isObject(schema.additionalProperties) && schema.properties === undefined)
+    return `map of ${inBrackets(words(schema.additionalProperties))}`;
   return schema.additionalProperties === false ? "closed object" : "object";
 }

@@ -7,7 +7,10 @@ const OF_AVRO = ["record", "error", "enum", "fixed", "map", "int", "long", "floa
 function isAvro(schema: unknown): boolean {
   if (typeof schema !== "object" || schema === null || Array.isArray(schema)) return true;
   const { type, items } = schema as { type?: unknown; items?: unknown };
-  return !("$schema" in schema) && (typeof type === "object" || OF_AVRO.includes(String(type)) || (type === "array" && isAvro(items)));
+  return (
+    !("$schema" in schema) &&
+    (typeof type === "object" || OF_AVRO.includes(String(type)) || (type === "array" && isAvro(items)))
+  );
 }
 
 function languageIn(name: string, text: string): Language {
@@ -24,7 +27,13 @@ function languageIn(name: string, text: string): Language {
 export function draftIn(name: string, saved: string): Draft {
   const text = saved.replaceAll("\r\n", "\n").trimEnd();
   try {
-    const request = JSON.parse(text) as { schema?: unknown; schemaType?: Language; references?: Reference[]; type?: unknown; $schema?: unknown };
+    const request = JSON.parse(text) as {
+      schema?: unknown;
+      schemaType?: Language;
+      references?: Reference[];
+      type?: unknown;
+      $schema?: unknown;
+    };
     if (typeof request?.schema === "string" && request.type === undefined && request.$schema === undefined) {
       const schemaType = request.schemaType ?? "AVRO";
       return { schema: readable(schemaType, request.schema), schemaType, references: request.references ?? [] };

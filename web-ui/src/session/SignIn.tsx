@@ -13,7 +13,11 @@ function reason(failure: unknown): string {
 
 /** Replaces the dashboard until a user has signed in. */
 export function SignIn({ session }: { session: Session }) {
-  const [problem, setProblem] = useState<string | null>(signInWord === "refused" ? "The identity provider denied the sign-in. Try again, or contact your administrator." : null);
+  const [problem, setProblem] = useState<string | null>(
+    signInWord === "refused"
+      ? "The identity provider denied the sign-in. Try again, or contact your administrator."
+      : null,
+  );
   const [isSending, setSending] = useState(false);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();

@@ -4,7 +4,21 @@ import { getJson, problemOf, Refused, send } from "../api/http";
 import type { Maybe } from "../api/types";
 
 /** The operations on a resource, under Kafka's names. */
-export const OPERATIONS = ["ALL", "READ", "WRITE", "CREATE", "DELETE", "ALTER", "DESCRIBE", "CLUSTER_ACTION", "DESCRIBE_CONFIGS", "ALTER_CONFIGS", "IDEMPOTENT_WRITE", "CREATE_TOKENS", "DESCRIBE_TOKENS"] as const;
+export const OPERATIONS = [
+  "ALL",
+  "READ",
+  "WRITE",
+  "CREATE",
+  "DELETE",
+  "ALTER",
+  "DESCRIBE",
+  "CLUSTER_ACTION",
+  "DESCRIBE_CONFIGS",
+  "ALTER_CONFIGS",
+  "IDEMPOTENT_WRITE",
+  "CREATE_TOKENS",
+  "DESCRIBE_TOKENS",
+] as const;
 export type Operation = (typeof OPERATIONS)[number];
 
 export interface Session {
@@ -27,7 +41,14 @@ export interface Session {
 export const ANONYMOUS = "ANONYMOUS";
 
 /** The session without authentication, which is assumed until the gateway responds. */
-const OPEN: Session = { isAsked: false, hasOpenId: false, user: null, onCluster: [...OPERATIONS], createsTopics: true, clusterId: null };
+const OPEN: Session = {
+  isAsked: false,
+  hasOpenId: false,
+  user: null,
+  onCluster: [...OPERATIONS],
+  createsTopics: true,
+  clusterId: null,
+};
 
 /** Why the user was sent to sign in: `refused` by the provider, or `now`. The router removes it from the URL. */
 export const signInWord = new URLSearchParams(location.search).get("sign-in");
@@ -57,7 +78,10 @@ const STALE_MS = 60_000;
 
 /** The current user, and that user's permissions on the cluster. */
 export function useSession(): Session {
-  return useQuery({ queryKey: SESSION_KEY, queryFn: ({ signal }) => getJson<Session>(PATH, signal), staleTime: STALE_MS }).data ?? OPEN;
+  return (
+    useQuery({ queryKey: SESSION_KEY, queryFn: ({ signal }) => getJson<Session>(PATH, signal), staleTime: STALE_MS })
+      .data ?? OPEN
+  );
 }
 
 export const mayOnCluster = (session: Session, operation: Operation): boolean => session.onCluster.includes(operation);

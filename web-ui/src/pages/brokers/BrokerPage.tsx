@@ -28,11 +28,27 @@ const NOT_MEASURED = "not measured";
 type DiskRow = [string, BrokerNode["disks"][string]];
 
 const DISK_COLUMNS: Column<DiskRow>[] = [
-  { key: "path", title: "Directory", width: "minmax(140px, 1fr)", cell: ([path]) => <span className="mono">{path}</span> },
-  { key: "state", title: "State", width: "96px", cell: ([, disk]) => <Status signal={disk.offline ? "bad" : "ok"}>{disk.offline ? "offline" : "online"}</Status> },
+  {
+    key: "path",
+    title: "Directory",
+    width: "minmax(140px, 1fr)",
+    cell: ([path]) => <span className="mono">{path}</span>,
+  },
+  {
+    key: "state",
+    title: "State",
+    width: "96px",
+    cell: ([, disk]) => <Status signal={disk.offline ? "bad" : "ok"}>{disk.offline ? "offline" : "online"}</Status>,
+  },
   { key: "logs", title: "Logs", width: "84px", numeric: true, cell: ([, disk]) => bytes(disk.logBytes) },
   { key: "free", title: "Free", width: "84px", numeric: true, cell: ([, disk]) => bytes(disk.usableBytes) },
-  { key: "used", title: "Used", width: "60px", numeric: true, cell: ([, disk]) => percent(disk.totalBytes - disk.usableBytes, disk.totalBytes) },
+  {
+    key: "used",
+    title: "Used",
+    width: "60px",
+    numeric: true,
+    cell: ([, disk]) => percent(disk.totalBytes - disk.usableBytes, disk.totalBytes),
+  },
 ];
 
 export function BrokerPage() {
@@ -41,13 +57,23 @@ export function BrokerPage() {
   const navigate = route.useNavigate();
   const nowMs = useNow(TICK_MS);
   const nodes = useLive<Nodes>("nodes");
-  const series = useLive<Series>("series", { range, names: ["bytes_in", "bytes_out", "records_in", "heap_bytes", "produce_ms"].map((name) => `broker/${id}/${name}`).join(",") });
+  const series = useLive<Series>("series", {
+    range,
+    names: ["bytes_in", "bytes_out", "records_in", "heap_bytes", "produce_ms"]
+      .map((name) => `broker/${id}/${name}`)
+      .join(","),
+  });
   const [asked, setAsked] = useState<"drain" | "end" | null>(null);
   const mayDrain = mayOnCluster(useSession(), "ALTER_CONFIGS");
 
   if (nodes.data === undefined) return <Pending of={nodes} rows={12} />;
   const broker = nodes.data.brokers[id];
-  if (broker === undefined) return <Empty title={`Broker ${id} not found`}>The cluster has these brokers: {Object.keys(nodes.data.brokers).join(", ")}.</Empty>;
+  if (broker === undefined)
+    return (
+      <Empty title={`Broker ${id} not found`}>
+        The cluster has these brokers: {Object.keys(nodes.data.brokers).join(", ")}.
+      </Empty>
+    );
   const values = (name: string) => series.data?.series[`broker/${id}/${name}`] ?? [];
   const isDraining = broker.state === "draining";
   const disks = Object.entries(broker.disks);
@@ -95,11 +121,15 @@ export function BrokerPage() {
           </p>
         )}
         <Facts>
-          <Fact name="Leaders" title="partitions that the broker leads">{grouped(broker.leaders)}</Fact>
+          <Fact name="Leaders" title="partitions that the broker leads">
+            {grouped(broker.leaders)}
+          </Fact>
           <Fact name="Replicas">{grouped(broker.replicas)}</Fact>
           <Fact name="Records in">{broker.recordsInPerS == null ? NOT_MEASURED : perSecond(broker.recordsInPerS)}</Fact>
           <Fact name="Bytes in">{broker.bytesInPerS == null ? NOT_MEASURED : bytesPerSecond(broker.bytesInPerS)}</Fact>
-          <Fact name="Bytes out">{broker.bytesOutPerS == null ? NOT_MEASURED : bytesPerSecond(broker.bytesOutPerS)}</Fact>
+          <Fact name="Bytes out">
+            {broker.bytesOutPerS == null ? NOT_MEASURED : bytesPerSecond(broker.bytesOutPerS)}
+          </Fact>
           <Fact name="Epoch" title="index of the registration in the metadata log">
             {grouped(broker.epoch)}
           </Fact>
@@ -107,12 +137,29 @@ export function BrokerPage() {
         <div className={styles.charts}>
           <Panel
             title="Throughput"
-            actions={<Segmented<Range> label="Range" value={range} options={RANGES} onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })} />}
+            actions={
+              <Segmented<Range>
+                label="Range"
+                value={range}
+                options={RANGES}
+                onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })}
+              />
+            }
           >
             {series.data === undefined ? (
               <Pending of={series} />
             ) : (
-              <Chart label={`Bytes in and out of broker ${id}`} stepMs={series.data.stepMs} endMs={series.data.endMs} format={bytesPerSecond} height={170} lines={[{ name: "in", values: values("bytes_in") }, { name: "out", values: values("bytes_out") }]} />
+              <Chart
+                label={`Bytes in and out of broker ${id}`}
+                stepMs={series.data.stepMs}
+                endMs={series.data.endMs}
+                format={bytesPerSecond}
+                height={170}
+                lines={[
+                  { name: "in", values: values("bytes_in") },
+                  { name: "out", values: values("bytes_out") },
+                ]}
+              />
             )}
           </Panel>
           <Panel title="Leaders per broker">
@@ -121,7 +168,17 @@ export function BrokerPage() {
         </div>
         <BrokerLoad id={id} series={series} />
         <Panel title="Disks" note={plural(disks.length, "directory", "directories")} flush>
-          <Table label={`Disks of broker ${id}`} columns={DISK_COLUMNS} count={disks.length} rowAt={(index) => disks[index]} empty={<Empty title={`No disk information (broker ${broker.state === "fenced" ? "is down" : "is not responding"})`} />} />
+          <Table
+            label={`Disks of broker ${id}`}
+            columns={DISK_COLUMNS}
+            count={disks.length}
+            rowAt={(index) => disks[index]}
+            empty={
+              <Empty
+                title={`No disk information (broker ${broker.state === "fenced" ? "is down" : "is not responding"})`}
+              />
+            }
+          />
         </Panel>
         <BrokerPartitions id={id} />
       </div>

@@ -19,9 +19,27 @@ function Role({ row, broker }: { row: HostedReplica; broker: number }) {
 }
 
 const columnsOf = (broker: number): Column<HostedReplica>[] => [
-  { key: "name", title: "Topic", width: "minmax(150px, 2fr)", sortable: true, cell: ({ topic }) => <Link to="/topics/$topic/partitions" params={{ topic }}>{topic}</Link> },
+  {
+    key: "name",
+    title: "Topic",
+    width: "minmax(150px, 2fr)",
+    sortable: true,
+    cell: ({ topic }) => (
+      <Link to="/topics/$topic/partitions" params={{ topic }}>
+        {topic}
+      </Link>
+    ),
+  },
   { key: "partition", title: "Partition", width: "64px", numeric: true, cell: (row) => row.partition },
-  { key: "size", title: "Size", hint: "on this broker", width: "84px", numeric: true, sortable: true, cell: (row) => bytes(row.sizeBytes) },
+  {
+    key: "size",
+    title: "Size",
+    hint: "on this broker",
+    width: "84px",
+    numeric: true,
+    sortable: true,
+    cell: (row) => bytes(row.sizeBytes),
+  },
   { key: "role", title: "Role", width: "110px", cell: (row) => <Role row={row} broker={broker} /> },
   { key: "replicas", title: "Replicas", cell: (row) => row.replicas.join(", ") },
   { key: "isr", title: "In sync", cell: (row) => row.isr.join(", ") },
@@ -33,7 +51,12 @@ export function BrokerPartitions({ id }: { id: string }) {
   const [sort, setSort] = useState<Sort>({ key: "size", order: "desc" });
   const rows = usePagedRows<HostedReplica>("broker", { name: id, q, sort: sort.key, order: sort.order });
   return (
-    <Panel title="Partitions" note={rows.total === undefined ? "" : plural(rows.total, "replica")} actions={<Search value={q} placeholder="Search topics" onChange={setQ} />} flush>
+    <Panel
+      title="Partitions"
+      note={rows.total === undefined ? "" : plural(rows.total, "replica")}
+      actions={<Search value={q} placeholder="Search topics" onChange={setQ} />}
+      flush
+    >
       {rows.total === undefined ? (
         <Pending of={rows} rows={6} />
       ) : (

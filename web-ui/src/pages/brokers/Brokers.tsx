@@ -34,19 +34,77 @@ const COLUMNS: Column<Row>[] = [
       </Link>
     ),
   },
-  { key: "state", title: "State", width: "124px", cell: (row) => <Status signal={brokerSignal(row.state)}>{brokerStateWords(row.state)}</Status> },
+  {
+    key: "state",
+    title: "State",
+    width: "124px",
+    cell: (row) => <Status signal={brokerSignal(row.state)}>{brokerStateWords(row.state)}</Status>,
+  },
   { key: "rack", title: "Rack", width: "64px", cell: (row) => <span className="soft">{row.rack ?? "–"}</span> },
-  { key: "address", title: "Address", width: "minmax(132px, 1fr)", cell: (row) => <span className="soft">{row.host == null ? "–" : `${row.host}:${row.port}`}</span> },
-  { key: "leaders", title: "Leaders", hint: "partitions that the broker leads", width: "76px", numeric: true, sortable: true, cell: (row) => grouped(row.leaders) },
-  { key: "replicas", title: "Replicas", width: "76px", numeric: true, sortable: true, cell: (row) => grouped(row.replicas) },
-  { key: "recordsInPerS", title: "Records in", width: "98px", numeric: true, sortable: true, cell: (row) => measured(row.recordsInPerS, perSecond) },
-  { key: "bytesInPerS", title: "Bytes in", width: "102px", numeric: true, sortable: true, cell: (row) => measured(row.bytesInPerS, bytesPerSecond) },
-  { key: "bytesOutPerS", title: "Bytes out", width: "102px", numeric: true, sortable: true, cell: (row) => measured(row.bytesOutPerS, bytesPerSecond) },
-  { key: "disk", title: "Disk", hint: "the directory with the least free space", width: "minmax(116px, 0.8fr)", cell: (row) => <DiskCell row={row} /> },
+  {
+    key: "address",
+    title: "Address",
+    width: "minmax(132px, 1fr)",
+    cell: (row) => <span className="soft">{row.host == null ? "–" : `${row.host}:${row.port}`}</span>,
+  },
+  {
+    key: "leaders",
+    title: "Leaders",
+    hint: "partitions that the broker leads",
+    width: "76px",
+    numeric: true,
+    sortable: true,
+    cell: (row) => grouped(row.leaders),
+  },
+  {
+    key: "replicas",
+    title: "Replicas",
+    width: "76px",
+    numeric: true,
+    sortable: true,
+    cell: (row) => grouped(row.replicas),
+  },
+  {
+    key: "recordsInPerS",
+    title: "Records in",
+    width: "98px",
+    numeric: true,
+    sortable: true,
+    cell: (row) => measured(row.recordsInPerS, perSecond),
+  },
+  {
+    key: "bytesInPerS",
+    title: "Bytes in",
+    width: "102px",
+    numeric: true,
+    sortable: true,
+    cell: (row) => measured(row.bytesInPerS, bytesPerSecond),
+  },
+  {
+    key: "bytesOutPerS",
+    title: "Bytes out",
+    width: "102px",
+    numeric: true,
+    sortable: true,
+    cell: (row) => measured(row.bytesOutPerS, bytesPerSecond),
+  },
+  {
+    key: "disk",
+    title: "Disk",
+    hint: "the directory with the least free space",
+    width: "minmax(116px, 0.8fr)",
+    cell: (row) => <DiskCell row={row} />,
+  },
 ];
 
 function measured(value: number | null | undefined, format: (value: number) => string) {
-  return value == null ? <span className="soft" title="not measured: the broker is not responding">–</span> : format(value);
+  return value == null ? (
+    <span className="soft" title="not measured: the broker is not responding">
+      –
+    </span>
+  ) : (
+    format(value)
+  );
 }
 
 function DiskCell({ row }: { row: Row }) {
@@ -63,7 +121,10 @@ function DiskCell({ row }: { row: Row }) {
 export function sortedBrokers(brokers: Record<string, BrokerNode>, sort: Sort): Row[] {
   const rows = Object.entries(brokers).map(([id, broker]) => ({ ...broker, id }));
   const value = (row: Row) => Number(row[sort.key as keyof Row] ?? -1);
-  return rows.toSorted((left, right) => (sort.order === "asc" ? 1 : -1) * (value(left) - value(right)) || Number(left.id) - Number(right.id));
+  return rows.toSorted(
+    (left, right) =>
+      (sort.order === "asc" ? 1 : -1) * (value(left) - value(right)) || Number(left.id) - Number(right.id),
+  );
 }
 
 export function Brokers() {
@@ -103,7 +164,15 @@ export function Brokers() {
         {plural(rows.length, "broker")}. An even distribution is {plural(even, "leader")} per broker.
       </PageHead>
       <Panel flush>
-        <Table label="Brokers" columns={COLUMNS} count={rows.length} rowAt={(index) => rows[index]} sort={sort} onSort={setSort} rowHeight={40} />
+        <Table
+          label="Brokers"
+          columns={COLUMNS}
+          count={rows.length}
+          rowAt={(index) => rows[index]}
+          sort={sort}
+          onSort={setSort}
+          rowHeight={40}
+        />
       </Panel>
       {isDrilling && <LeaderDrill onClose={() => setDrilling(false)} />}
       {isElecting && <RebalanceLeaders onClose={() => setElecting(false)} />}
@@ -115,15 +184,26 @@ function RebalanceLeaders({ onClose }: { onClose: () => void }) {
   const clusterId = useClusterId();
   const change = clusterId === undefined ? null : electPreferred(clusterId);
   return (
-    <Confirm<Plan<PartitionTarget>> title="Rebalance leaders?" onClose={onClose} action="Start" change={change} apply={(plan) => (plan.targets.length === 0 ? null : change)}>
+    <Confirm<Plan<PartitionTarget>>
+      title="Rebalance leaders?"
+      onClose={onClose}
+      action="Start"
+      change={change}
+      apply={(plan) => (plan.targets.length === 0 ? null : change)}
+    >
       {(plan) => (
         <>
           <p>
-            The preferred (first) replica of each partition becomes its leader again if it is in sync. Producers and consumers of these partitions pause for a few milliseconds and find the new leader
-            automatically. Draining brokers are not elected.
+            The preferred (first) replica of each partition becomes its leader again if it is in sync. Producers and
+            consumers of these partitions pause for a few milliseconds and find the new leader automatically. Draining
+            brokers are not elected.
           </p>
           {plan !== undefined && (
-            <p role="status">{plan.targets.length === 0 ? "All partitions already have their preferred leader." : `${plural(plan.targets.filter(({ error }) => error == null).length, "partition")} will change leader.`}</p>
+            <p role="status">
+              {plan.targets.length === 0
+                ? "All partitions already have their preferred leader."
+                : `${plural(plan.targets.filter(({ error }) => error == null).length, "partition")} will change leader.`}
+            </p>
           )}
           <RejectedPartitions plan={plan} />
         </>

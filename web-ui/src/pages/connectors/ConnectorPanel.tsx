@@ -1,6 +1,13 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { CONNECTORS_KEY, changeConnector, type ConnectCluster, type Connector, type ConnectorChange, type ConnectorTask } from "../../api/connectors";
+import {
+  CONNECTORS_KEY,
+  changeConnector,
+  type ConnectCluster,
+  type Connector,
+  type ConnectorChange,
+  type ConnectorTask,
+} from "../../api/connectors";
 import { Confirm } from "../../design/Confirm";
 import { Button, Code } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
@@ -12,15 +19,34 @@ import { changeCommand, failuresOf, stateSignal } from "./connectorState";
 
 const TASKS: Column<ConnectorTask>[] = [
   { key: "id", title: "Task", width: "60px", numeric: true, cell: (task) => task.id },
-  { key: "state", title: "State", width: "120px", cell: (task) => <Status signal={stateSignal(task.state)}>{task.state.toLowerCase()}</Status> },
-  { key: "worker", title: "Worker", width: "minmax(160px, 1fr)", cell: (task) => <span className="soft">{task.worker ?? "none"}</span> },
+  {
+    key: "state",
+    title: "State",
+    width: "120px",
+    cell: (task) => <Status signal={stateSignal(task.state)}>{task.state.toLowerCase()}</Status>,
+  },
+  {
+    key: "worker",
+    title: "Worker",
+    width: "minmax(160px, 1fr)",
+    cell: (task) => <span className="soft">{task.worker ?? "none"}</span>,
+  },
 ];
 
 const EFFECTS: Record<ConnectorChange, { action: string; text: string }> = {
-  PAUSE: { action: "Pause", text: "The tasks pause until you resume the connector. Records remain in their topics or in the source system." },
+  PAUSE: {
+    action: "Pause",
+    text: "The tasks pause until you resume the connector. Records remain in their topics or in the source system.",
+  },
   RESUME: { action: "Resume", text: "The tasks continue from where they were paused." },
-  RESTART: { action: "Restart", text: "The connector and all of its tasks restart, and continue from their committed offsets." },
-  RESTART_FAILED: { action: "Restart failed", text: "Only the failed connector or tasks restart. Running tasks are not affected." },
+  RESTART: {
+    action: "Restart",
+    text: "The connector and all of its tasks restart, and continue from their committed offsets.",
+  },
+  RESTART_FAILED: {
+    action: "Restart failed",
+    text: "Only the failed connector or tasks restart. Running tasks are not affected.",
+  },
 };
 
 /** One connector: its tasks, its failures and their causes, and its actions. */
@@ -30,7 +56,11 @@ export function ConnectorPanel({ cluster, connector }: { cluster: ConnectCluster
   const [asked, setAsked] = useState<ConnectorChange | null>(null);
   const failures = failuresOf(connector);
   const isRunning = connector.state !== "PAUSED" && connector.state !== "STOPPED";
-  const offered: ConnectorChange[] = [...(failures.length > 0 ? (["RESTART_FAILED"] as const) : []), "RESTART", isRunning ? "PAUSE" : "RESUME"];
+  const offered: ConnectorChange[] = [
+    ...(failures.length > 0 ? (["RESTART_FAILED"] as const) : []),
+    "RESTART",
+    isRunning ? "PAUSE" : "RESUME",
+  ];
   return (
     <Panel
       title={connector.name}
@@ -44,7 +74,13 @@ export function ConnectorPanel({ cluster, connector }: { cluster: ConnectCluster
         ))
       }
     >
-      <Table label={`Tasks of ${connector.name}`} columns={TASKS} count={connector.tasks.length} rowAt={(index) => connector.tasks[index]} empty={<Empty title="No tasks" />} />
+      <Table
+        label={`Tasks of ${connector.name}`}
+        columns={TASKS}
+        count={connector.tasks.length}
+        rowAt={(index) => connector.tasks[index]}
+        empty={<Empty title="No tasks" />}
+      />
       {failures.length > 0 && (
         <ul className={styles.failures} aria-label="Failures">
           {failures.map(({ part, reason, trace }) => (

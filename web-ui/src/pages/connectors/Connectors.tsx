@@ -21,15 +21,33 @@ const route = getRouteApi("/connectors");
 const COLUMNS: Column<Connector>[] = [
   { key: "name", title: "Connector", width: "minmax(180px, 1.4fr)", cell: (row) => <b>{row.name}</b> },
   { key: "type", title: "Type", width: "70px", cell: (row) => row.type },
-  { key: "state", title: "State", width: "110px", cell: (row) => <Status signal={connectorSignal(row)}>{row.state.toLowerCase()}</Status> },
+  {
+    key: "state",
+    title: "State",
+    width: "110px",
+    cell: (row) => <Status signal={connectorSignal(row)}>{row.state.toLowerCase()}</Status>,
+  },
   { key: "tasks", title: "Tasks", width: "minmax(150px, 1fr)", cell: tasksWords },
-  { key: "plugin", title: "Class", width: "minmax(200px, 1.4fr)", cell: (row) => <span className="soft" title={row.plugin}>{row.plugin.slice(row.plugin.lastIndexOf(".") + 1)}</span> },
+  {
+    key: "plugin",
+    title: "Class",
+    width: "minmax(200px, 1.4fr)",
+    cell: (row) => (
+      <span className="soft" title={row.plugin}>
+        {row.plugin.slice(row.plugin.lastIndexOf(".") + 1)}
+      </span>
+    ),
+  },
 ];
 
 /** The state of the Kafka Connect clusters that this gateway is configured to show. */
 export function Connectors() {
   const search = route.useSearch();
-  const found = useQuery({ queryKey: CONNECTORS_KEY, queryFn: ({ signal }) => readConnectors(signal), refetchInterval: REFRESH_MS });
+  const found = useQuery({
+    queryKey: CONNECTORS_KEY,
+    queryFn: ({ signal }) => readConnectors(signal),
+    refetchInterval: REFRESH_MS,
+  });
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
   const connectors = found.data.flatMap((cluster) => cluster.connectors);
   const failed = connectors.filter((connector) => failuresOf(connector).length > 0).length;
@@ -45,14 +63,17 @@ export function Connectors() {
         {found.data.length === 0 && (
           <Panel>
             <Empty title="Kafka Connect is not configured">
-              Set <code>taffrail.gateway.connect-url</code> on the gateways to the address of a worker, such as <code>http://connect:8083</code>. This page then shows its connectors.
+              Set <code>taffrail.gateway.connect-url</code> on the gateways to the address of a worker, such as{" "}
+              <code>http://connect:8083</code>. This page then shows its connectors.
             </Empty>
           </Panel>
         )}
         {found.data.map((cluster) => (
           <Cluster key={cluster.id} cluster={cluster} marked={cluster === chosen ? search.connector : undefined} />
         ))}
-        {chosen !== undefined && connector !== undefined && <ConnectorPanel key={`${chosen.id} ${connector.name}`} cluster={chosen} connector={connector} />}
+        {chosen !== undefined && connector !== undefined && (
+          <ConnectorPanel key={`${chosen.id} ${connector.name}`} cluster={chosen} connector={connector} />
+        )}
       </div>
     </>
   );
@@ -77,7 +98,13 @@ function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string 
         <Panel
           title={address}
           note={total > connectors.length ? `the first ${connectors.length} of ${total}` : plural(total, "connector")}
-          actions={mayCreate && <Button look="primary" onClick={() => setCreating(true)}>Create connector</Button>}
+          actions={
+            mayCreate && (
+              <Button look="primary" onClick={() => setCreating(true)}>
+                Create connector
+              </Button>
+            )
+          }
           flush
         >
           <Table
@@ -88,7 +115,9 @@ function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string 
             keyAt={(index) => connectors[index]?.name ?? index}
             onRow={(row) => open(row.name)}
             isMarked={(row) => row.name === marked}
-            empty={<Empty title="No connectors yet">A connector copies records between topics and another system.</Empty>}
+            empty={
+              <Empty title="No connectors yet">A connector copies records between topics and another system.</Empty>
+            }
           />
         </Panel>
       )}

@@ -13,7 +13,9 @@ export function readConnectorSettings(typed: string): SettingLines {
   const other = config === undefined ? undefined : outer.find(([name]) => name !== "name" && name !== "config");
   if (other !== undefined) return invalid(`The field ${other[0]} is not supported here. Use only name and config`);
   const settings: Record<string, string> = {};
-  for (const [name, source] of config === undefined ? outer : [...membersOf(config), ...outer.filter(([each]) => each === "name")]) {
+  for (const [name, source] of config === undefined
+    ? outer
+    : [...membersOf(config), ...outer.filter(([each]) => each === "name")]) {
     if (/^[[{]/.test(source)) return invalid(`The value of ${name} must be a string`);
     if (source !== "null") settings[name] = source.startsWith('"') ? (JSON.parse(source) as string) : source;
   }

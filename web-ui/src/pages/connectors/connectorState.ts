@@ -36,11 +36,23 @@ export function reasonOf(trace: string): string {
 
 /** The failures of the connector and of its tasks. */
 export const failuresOf = ({ state, trace, tasks }: Connector): Failure[] =>
-  [{ part: "The connector", state, trace }, ...tasks.map((task) => ({ part: `Task ${task.id}`, state: task.state, trace: task.trace }))]
+  [
+    { part: "The connector", state, trace },
+    ...tasks.map((task) => ({ part: `Task ${task.id}`, state: task.state, trace: task.trace })),
+  ]
     .filter((each) => each.state === "FAILED")
     .map((each) => ({ part: each.part, reason: reasonOf(each.trace ?? ""), trace: each.trace ?? "" }));
 
-const WORDS: Record<ConnectorChange, string> = { PAUSE: "pause", RESUME: "resume", RESTART: "restart", RESTART_FAILED: "restart --failed" };
+const WORDS: Record<ConnectorChange, string> = {
+  PAUSE: "pause",
+  RESUME: "resume",
+  RESTART: "restart",
+  RESTART_FAILED: "restart --failed",
+};
 
 /** The equivalent command line. */
-export const changeCommand = ({ address }: Pick<ConnectCluster, "address">, connector: string, change: ConnectorChange): ShellCommand => taffrail(`connector ${WORDS[change]}`, [connector], { "--connect": address });
+export const changeCommand = (
+  { address }: Pick<ConnectCluster, "address">,
+  connector: string,
+  change: ConnectorChange,
+): ShellCommand => taffrail(`connector ${WORDS[change]}`, [connector], { "--connect": address });

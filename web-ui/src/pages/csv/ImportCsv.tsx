@@ -15,7 +15,17 @@ import { CsvOptionFields } from "./CsvOptionFields";
 import { Preview } from "./Preview";
 import { retentionWarnings } from "./retentionWarnings";
 
-const DEFAULTS: CsvOptions = { key_column: "", infer_types: "true", separator: "", header_line: "", decimal: "", date_order: "", time_zone: "", pad_rows: "", encoding: "" };
+const DEFAULTS: CsvOptions = {
+  key_column: "",
+  infer_types: "true",
+  separator: "",
+  header_line: "",
+  decimal: "",
+  date_order: "",
+  time_zone: "",
+  pad_rows: "",
+  encoding: "",
+};
 
 /** Imports a CSV file, after a dry run of the same request has validated all rows. */
 export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => void }) {
@@ -61,7 +71,14 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
       />
       <div className={styles.fields}>
         <Field label="Key column">
-          <input list={names} value={options.key_column} placeholder="none" onChange={(event) => set({ key_column: event.target.value })} spellCheck={false} autoComplete="off" />
+          <input
+            list={names}
+            value={options.key_column}
+            placeholder="none"
+            onChange={(event) => set({ key_column: event.target.value })}
+            spellCheck={false}
+            autoComplete="off"
+          />
           <datalist id={names}>
             {preview?.columns.map(({ name }) => (
               <option key={name}>{name}</option>
@@ -70,7 +87,11 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
         </Field>
         {preview?.has_schema !== true && (
           <label className={styles.check}>
-            <input type="checkbox" checked={options.infer_types !== ""} onChange={(event) => set({ infer_types: event.target.checked ? "true" : "" })} />
+            <input
+              type="checkbox"
+              checked={options.infer_types !== ""}
+              onChange={(event) => set({ infer_types: event.target.checked ? "true" : "" })}
+            />
             Infer numbers, booleans and dates
           </label>
         )}
@@ -85,7 +106,14 @@ export function ImportCsv({ topic, onClose }: { topic: Topic; onClose: () => voi
         ))}
       </div>
       {file !== null && preview === undefined && <Pending of={previewed} rows={4} />}
-      {preview !== undefined && <Preview topic={topic.name} preview={preview} infersTypes={options.infer_types !== ""} onRegistered={() => setRevision(revision + 1)} />}
+      {preview !== undefined && (
+        <Preview
+          topic={topic.name}
+          preview={preview}
+          infersTypes={options.infer_types !== ""}
+          onRegistered={() => setRevision(revision + 1)}
+        />
+      )}
     </Confirm>
   );
 }

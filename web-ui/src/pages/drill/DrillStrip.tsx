@@ -13,11 +13,26 @@ export function DrillStrip({ report }: { report: DrillReport }) {
   return (
     <figure className={styles.strip}>
       <div className={styles.field}>
-        <svg viewBox={`0 0 100 ${HEIGHT}`} preserveAspectRatio="none" role="img" aria-label={`Records around the failover: none arrived for ${milliseconds(report.gapMs)}`}>
-          <rect className={styles.gap} x={share(gap.fromMs)} width={share(gap.toMs) - share(gap.fromMs)} y="0" height={HEIGHT} />
+        <svg
+          viewBox={`0 0 100 ${HEIGHT}`}
+          preserveAspectRatio="none"
+          role="img"
+          aria-label={`Records around the failover: none arrived for ${milliseconds(report.gapMs)}`}
+        >
+          <rect
+            className={styles.gap}
+            x={share(gap.fromMs)}
+            width={share(gap.toMs) - share(gap.fromMs)}
+            y="0"
+            height={HEIGHT}
+          />
           <path className={styles.ticks} d={path} vectorEffect="non-scaling-stroke" />
           <path className={styles.moment} d={`M${share(0).toFixed(2)} 0V${HEIGHT}`} vectorEffect="non-scaling-stroke" />
-          <path className={styles.moment} d={`M${share(report.electedMs).toFixed(2)} 0V${HEIGHT}`} vectorEffect="non-scaling-stroke" />
+          <path
+            className={styles.moment}
+            d={`M${share(report.electedMs).toFixed(2)} 0V${HEIGHT}`}
+            vectorEffect="non-scaling-stroke"
+          />
         </svg>
       </div>
       <figcaption>

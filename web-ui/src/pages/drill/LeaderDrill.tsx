@@ -34,8 +34,9 @@ export function LeaderDrill({ onClose }: { onClose: () => void }) {
       <div className={styles.result} aria-live="polite">
         {report === null ? (
           <p>
-            The test writes records to the internal topic <code>__canary</code> with acks=all and reads them back. After 1 s the leader of the topic moves to another broker, as in an election. The
-            result is the longest gap between records. Other topics are not affected. The test takes about 2 s.
+            The test writes records to the internal topic <code>__canary</code> with acks=all and reads them back. After
+            1 s the leader of the topic moves to another broker, as in an election. The result is the longest gap
+            between records. Other topics are not affected. The test takes about 2 s.
           </p>
         ) : (
           <Result report={report} />
@@ -59,7 +60,8 @@ function Result({ report }: { report: DrillReport }) {
       </p>
       <DrillStrip report={report} />
       <p>
-        The leader moved from broker {report.fromBroker} to broker {report.toBroker}. {plural(report.came, "record")} arrived, {grouped(report.failed)} failed.
+        The leader moved from broker {report.fromBroker} to broker {report.toBroker}. {plural(report.came, "record")}{" "}
+        arrived, {grouped(report.failed)} failed.
       </p>
       <p>
         <Link to="/events">View the election on the Events page</Link>

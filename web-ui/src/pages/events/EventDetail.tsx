@@ -13,7 +13,9 @@ export function inWords(value: unknown): string {
   if (value == null) return "none";
   if (Array.isArray(value)) return value.length === 0 ? "none" : value.map(String).join(", ");
   if (typeof value !== "object") return String(value);
-  return Object.entries(value).map(([name, each]) => `${name} ${inWords(each)}`).join("; ");
+  return Object.entries(value)
+    .map(([name, each]) => `${name} ${inWords(each)}`)
+    .join("; ");
 }
 
 /** Keeps only the fields that differ between two states. */
@@ -21,8 +23,11 @@ export function difference(before: unknown, after: unknown): [unknown, unknown] 
   const areObjects = [before, after].every((each) => typeof each === "object" && each !== null && !Array.isArray(each));
   if (!areObjects) return [before, after];
   const [was, is] = [before as Record<string, unknown>, after as Record<string, unknown>];
-  const names = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter((name) => JSON.stringify(was[name]) !== JSON.stringify(is[name]));
-  const only = (state: Record<string, unknown>) => Object.fromEntries(names.filter((name) => name in state).map((name) => [name, state[name]]));
+  const names = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter(
+    (name) => JSON.stringify(was[name]) !== JSON.stringify(is[name]),
+  );
+  const only = (state: Record<string, unknown>) =>
+    Object.fromEntries(names.filter((name) => name in state).map((name) => [name, state[name]]));
   return [only(was), only(is)];
 }
 

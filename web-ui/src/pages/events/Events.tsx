@@ -23,7 +23,10 @@ const route = getRouteApi("/events");
 const PAGE_EVENTS = 200;
 const TICK_MS = 5_000;
 const SPAN_MS_MIN = 60_000;
-const KINDS: { value: EventKind | "all"; name: string }[] = [{ value: "all", name: "all types" }, ...EVENT_KINDS.map((kind) => ({ value: kind, name: KIND_NAMES[kind] }))];
+const KINDS: { value: EventKind | "all"; name: string }[] = [
+  { value: "all", name: "all types" },
+  ...EVENT_KINDS.map((kind) => ({ value: kind, name: KIND_NAMES[kind] })),
+];
 
 const columns = (onFold: (line: Line) => void): Column<Line>[] => [
   {
@@ -61,7 +64,12 @@ const columns = (onFold: (line: Line) => void): Column<Line>[] => [
       </span>
     ),
   },
-  { key: "who", title: "Changed by", width: "minmax(110px, 0.6fr)", cell: ({ event, isBelow }) => <span className="soft">{isBelow ? "" : whoWords(event.who)}</span> },
+  {
+    key: "who",
+    title: "Changed by",
+    width: "minmax(110px, 0.6fr)",
+    cell: ({ event, isBelow }) => <span className="soft">{isBelow ? "" : whoWords(event.who)}</span>,
+  },
 ];
 
 export function Events() {
@@ -84,7 +92,8 @@ export function Events() {
   const selected = events.find((event) => event.index === search.event);
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
   const lines = linesOf(events, open, search.event);
-  const go = (change: Partial<typeof search>) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
+  const go = (change: Partial<typeof search>) =>
+    void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
 
   const loading = useAction(async () => {
     const last = events.at(-1);
@@ -96,7 +105,8 @@ export function Events() {
   const fold = ({ entry, isOpen }: Line) => {
     const next = new Set(isOpen ? [...open].filter((each) => each !== entry) : [...open, entry]);
     setOpen(next);
-    const isHeldOpen = isOpen && linesOf(events, next, search.event).some((line) => line.entry === entry && line.isOpen);
+    const isHeldOpen =
+      isOpen && linesOf(events, next, search.event).some((line) => line.entry === entry && line.isOpen);
     if (isHeldOpen) go({ event: undefined });
   };
 
@@ -110,12 +120,19 @@ export function Events() {
         actions={
           <>
             <Search value={search.q ?? ""} placeholder="Search events" onChange={(q) => go({ q: q || undefined })} />
-            <Select label="Type" value={search.kind ?? "all"} options={KINDS} onChange={(kind) => go({ kind: kind === "all" ? undefined : kind })} />
+            <Select
+              label="Type"
+              value={search.kind ?? "all"}
+              options={KINDS}
+              onChange={(kind) => go({ kind: kind === "all" ? undefined : kind })}
+            />
             {isNarrowed && <Button onClick={() => void navigate({ search: {}, replace: true })}>Clear filters</Button>}
           </>
         }
       >
-        {search.from === undefined ? "All changes to the cluster, from its metadata log" : `Between ${dateTime(fromMs)} and ${dateTime(toMs)}`}
+        {search.from === undefined
+          ? "All changes to the cluster, from its metadata log"
+          : `Between ${dateTime(fromMs)} and ${dateTime(toMs)}`}
       </PageHead>
       {head.problem !== null ? (
         <ProblemNote problem={head.problem} />
@@ -123,8 +140,19 @@ export function Events() {
         <Loading rows={12} />
       ) : (
         <div className={styles.page}>
-          <Panel title="Timeline" note={`${plural(events.length, "event")} in ${ago(fromMs, toMs).replace(" ago", "")}; drag to zoom in`}>
-            <Timeline events={events} nodes={laneNames(nodes.data)} fromMs={fromMs} toMs={toMs} selected={search.event} onSelect={(event) => go({ event: event.index })} onBrush={(from, to) => go({ from, to })} />
+          <Panel
+            title="Timeline"
+            note={`${plural(events.length, "event")} in ${ago(fromMs, toMs).replace(" ago", "")}; drag to zoom in`}
+          >
+            <Timeline
+              events={events}
+              nodes={laneNames(nodes.data)}
+              fromMs={fromMs}
+              toMs={toMs}
+              selected={search.event}
+              onSelect={(event) => go({ event: event.index })}
+              onBrush={(from, to) => go({ from, to })}
+            />
           </Panel>
           {selected !== undefined && <EventDetail event={selected} onClose={() => go({ event: undefined })} />}
           <Panel flush>
@@ -162,5 +190,9 @@ export function joined(head: ClusterEvent[], older: ClusterEvent[]): ClusterEven
 
 function laneNames(nodes: Nodes | undefined): string[] {
   if (nodes === undefined) return [];
-  return [...Object.keys(nodes.controllers).map((id) => `Controller ${id}`), ...Object.keys(nodes.brokers).map((id) => `Broker ${id}`), ...Object.keys(nodes.gateways).map((id) => `Gateway ${id}`)];
+  return [
+    ...Object.keys(nodes.controllers).map((id) => `Controller ${id}`),
+    ...Object.keys(nodes.brokers).map((id) => `Broker ${id}`),
+    ...Object.keys(nodes.gateways).map((id) => `Gateway ${id}`),
+  ];
 }

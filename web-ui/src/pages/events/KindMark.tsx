@@ -13,16 +13,34 @@ export const KIND_NAMES: Record<EventKind, string> = {
 };
 
 /** Shows the kind of an event by shape and colour, small enough for a timeline lane. */
-export function KindMark({ kind, tone, size = 12 }: { kind: EventKind; tone?: "good" | "bad" | undefined; size?: number }) {
+export function KindMark({
+  kind,
+  tone,
+  size = 12,
+}: {
+  kind: EventKind;
+  tone?: "good" | "bad" | undefined;
+  size?: number;
+}) {
   return (
-    <svg className={styles.mark} data-kind={kind} data-tone={tone} width={size} height={size} viewBox="-6 -6 12 12" role="img" aria-label={KIND_NAMES[kind] ?? kind}>
+    <svg
+      className={styles.mark}
+      data-kind={kind}
+      data-tone={tone}
+      width={size}
+      height={size}
+      viewBox="-6 -6 12 12"
+      role="img"
+      aria-label={KIND_NAMES[kind] ?? kind}
+    >
       <path d={KIND_SHAPES[kind] ?? KIND_SHAPES.node} />
     </svg>
   );
 }
 
 export const KIND_SHAPES: Record<EventKind, string> = {
-  election: "M0-5.4 1.600-1.700 5.400-1.500 2.400.900 3.400 4.700 0 2.500-3.400 4.700-2.400.900-5.400-1.500-1.600-1.700Z",
+  election:
+    "M0-5.4 1.600-1.700 5.400-1.500 2.400.900 3.400 4.700 0 2.500-3.400 4.700-2.400.900-5.400-1.500-1.600-1.700Z",
   isr: "M0-5 5 0 0 5-5 0Z",
   node: "M-4.500-4.500h9v9h-9Z",
   config: "M-4.800-1.600h9.600v3.200h-9.600Z",

@@ -41,7 +41,8 @@ export function Timeline({ events, nodes, fromMs, toMs, selected, onSelect, onBr
   const span = Math.max(1, toMs - fromMs);
   const room = Math.max(50, width - NAMES_PX - EDGE_PX);
   const x = (timeMs: number) => NAMES_PX + ((timeMs - fromMs) / span) * room;
-  const place = (event: PointerEvent) => Math.max(NAMES_PX, Math.min(width - EDGE_PX, event.clientX - box.current!.getBoundingClientRect().left));
+  const place = (event: PointerEvent) =>
+    Math.max(NAMES_PX, Math.min(width - EDGE_PX, event.clientX - box.current!.getBoundingClientRect().left));
   const time = (at: number) => fromMs + ((at - NAMES_PX) / room) * span;
 
   return (
@@ -55,7 +56,8 @@ export function Timeline({ events, nodes, fromMs, toMs, selected, onSelect, onBr
       }}
       onPointerMove={(event) => drag !== null && setDrag({ ...drag, to: place(event) })}
       onPointerUp={() => {
-        if (drag !== null && Math.abs(drag.to - drag.from) >= BRUSH_PX_MIN) onBrush(Math.round(time(Math.min(drag.from, drag.to))), Math.round(time(Math.max(drag.from, drag.to))));
+        if (drag !== null && Math.abs(drag.to - drag.from) >= BRUSH_PX_MIN)
+          onBrush(Math.round(time(Math.min(drag.from, drag.to))), Math.round(time(Math.max(drag.from, drag.to))));
         setDrag(null);
       }}
     >
@@ -95,7 +97,15 @@ export function Timeline({ events, nodes, fromMs, toMs, selected, onSelect, onBr
             </g>
           );
         })}
-        {drag !== null && <rect className={styles.brush} x={Math.min(drag.from, drag.to)} width={Math.abs(drag.to - drag.from)} y={0} height={height} />}
+        {drag !== null && (
+          <rect
+            className={styles.brush}
+            x={Math.min(drag.from, drag.to)}
+            width={Math.abs(drag.to - drag.from)}
+            y={0}
+            height={height}
+          />
+        )}
       </svg>
     </div>
   );

@@ -32,7 +32,12 @@ const OF_THE_CLUSTER: readonly EventKind[] = ["isr", "election", "group"];
 
 /** Changes that the cluster makes for many partitions at once are grouped, as when a restarted broker joins all of its ISRs. */
 function isAlike(one: ClusterEvent, other: ClusterEvent): boolean {
-  return OF_THE_CLUSTER.includes(one.kind) && one.type === other.type && one.why === other.why && Math.abs(one.timeMs - other.timeMs) <= ALIKE_WITHIN_MS;
+  return (
+    OF_THE_CLUSTER.includes(one.kind) &&
+    one.type === other.type &&
+    one.why === other.why &&
+    Math.abs(one.timeMs - other.timeMs) <= ALIKE_WITHIN_MS
+  );
 }
 
 /** The lines of the list, newest first. Open lines, and the one with the selected event, have their related events below. */
@@ -55,8 +60,20 @@ export function linesOf(events: ClusterEvent[], open: ReadonlySet<string>, selec
     const main = mainOf(together);
     const others = together.filter((event) => event !== main);
     const isOpen = open.has(entry) || others.some((event) => event.index === selected);
-    const line: Line = { event: main, text: summaryOf(main, others), entry, more: others.length, isOpen, isBelow: false };
-    return isOpen ? [line, ...others.map((event): Line => ({ event, text: event.text, entry, more: 0, isOpen: false, isBelow: true }))] : [line];
+    const line: Line = {
+      event: main,
+      text: summaryOf(main, others),
+      entry,
+      more: others.length,
+      isOpen,
+      isBelow: false,
+    };
+    return isOpen
+      ? [
+          line,
+          ...others.map((event): Line => ({ event, text: event.text, entry, more: 0, isOpen: false, isBelow: true })),
+        ]
+      : [line];
   });
 }
 

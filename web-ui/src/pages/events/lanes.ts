@@ -66,10 +66,15 @@ export function lanes(events: ClusterEvent[], nodes: string[]): Lane[] {
     else lane.push(event);
   }
   const rank = (name: string) => ORDER.indexOf(name.split(" ")[0]!) * 1e6 + Number(name.split(" ")[1] ?? 0);
-  return [...byName].map(([name, each]) => ({ name, events: each })).toSorted((left, right) => rank(left.name) - rank(right.name));
+  return [...byName]
+    .map(([name, each]) => ({ name, events: each }))
+    .toSorted((left, right) => rank(left.name) - rank(right.name));
 }
 
-const STEPS_MS = [1_000, 5_000, 15_000, 60_000, 300_000, 600_000, 900_000, 1_800_000, 3_600_000, 7_200_000, 21_600_000, 43_200_000, 86_400_000, 604_800_000];
+const STEPS_MS = [
+  1_000, 5_000, 15_000, 60_000, 300_000, 600_000, 900_000, 1_800_000, 3_600_000, 7_200_000, 21_600_000, 43_200_000,
+  86_400_000, 604_800_000,
+];
 
 /** At most `ticksMax` round times in the range, aligned to the hours and minutes of the local time zone. */
 export function ticks(fromMs: number, toMs: number, ticksMax: number): number[] {

@@ -10,11 +10,16 @@ const ids = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 const count = (howMany: number, one: string) => `${howMany} ${one}${howMany === 1 ? "" : "s"}`;
 const subjects = (events: ClusterEvent[]) => new Set(events.map((event) => event.subject)).size;
 const isOffline = (event: ClusterEvent) => field(event.after, "leader") === -1;
-const hasMoved = (event: ClusterEvent) => event.kind === "election" && !isOffline(event) && field(event.before, "leader") !== field(event.after, "leader");
+const hasMoved = (event: ClusterEvent) =>
+  event.kind === "election" && !isOffline(event) && field(event.before, "leader") !== field(event.after, "leader");
 
 /** The single broker that left or joined the ISRs in all the events; null if there were several. */
 function brokerOf(events: ClusterEvent[], from: "before" | "after", to: "before" | "after"): unknown {
-  const moved = new Set(events.flatMap((event) => ids(field(event[from], "isr")).filter((id) => !ids(field(event[to], "isr")).includes(id))));
+  const moved = new Set(
+    events.flatMap((event) =>
+      ids(field(event[from], "isr")).filter((id) => !ids(field(event[to], "isr")).includes(id)),
+    ),
+  );
   return moved.size === 1 ? [...moved][0] : null;
 }
 

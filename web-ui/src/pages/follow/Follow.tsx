@@ -52,7 +52,10 @@ export function Follow() {
                     defaultValue={topic}
                     list="follow-topics"
                     spellCheck={false}
-                    onBlur={(event) => event.target.value.trim() !== "" && void navigate({ search: { topic: event.target.value.trim() }, replace: true })}
+                    onBlur={(event) =>
+                      event.target.value.trim() !== "" &&
+                      void navigate({ search: { topic: event.target.value.trim() }, replace: true })
+                    }
                     onKeyDown={(event) => event.key === "Enter" && event.currentTarget.blur()}
                   />
                 </Field>
@@ -64,11 +67,21 @@ export function Follow() {
                   ))}
                 </datalist>
                 <Field label="Key, if any">
-                  <input value={key} spellCheck={false} onChange={(event) => setKey(event.target.value)} placeholder="determines the partition" />
+                  <input
+                    value={key}
+                    spellCheck={false}
+                    onChange={(event) => setKey(event.target.value)}
+                    placeholder="determines the partition"
+                  />
                 </Field>
               </div>
               <Field label="Value">
-                <textarea rows={4} value={value} spellCheck={false} onChange={(event) => setValue(event.target.value)} />
+                <textarea
+                  rows={4}
+                  value={value}
+                  spellCheck={false}
+                  onChange={(event) => setValue(event.target.value)}
+                />
               </Field>
               <div className={styles.send}>
                 <Button look="primary" type="submit" disabled={run.isUnderWay}>
@@ -88,7 +101,10 @@ export function Follow() {
             <Code text={cliSnippet({ topic, key, value })} label="send it on the command line" />
             <details>
               <summary>Include the trace</summary>
-              <Code text={produceSnippet("curl", { origin, topic, key, value }, followPath(topic))} label="trace it with curl" />
+              <Code
+                text={produceSnippet("curl", { origin, topic, key, value }, followPath(topic))}
+                label="trace it with curl"
+              />
             </details>
           </div>
         </Panel>
@@ -99,17 +115,23 @@ export function Follow() {
 
 /** The state of the replicas that will store the record. */
 function Prospect({ topic, about, isMissing }: { topic: string; about: TopicDetail | undefined; isMissing: boolean }) {
-  if (isMissing) return <span className="soft">Topic {topic} does not exist yet. It will be created automatically.</span>;
+  if (isMissing)
+    return <span className="soft">Topic {topic} does not exist yet. It will be created automatically.</span>;
   if (about === undefined) return null;
   const partitions = Object.values(about.partitionsById);
-  const absent = [...new Set(partitions.flatMap(({ replicas, isr }) => replicas.filter((id) => !isr.includes(id))))].toSorted((left, right) => left - right);
+  const absent = [
+    ...new Set(partitions.flatMap(({ replicas, isr }) => replicas.filter((id) => !isr.includes(id)))),
+  ].toSorted((left, right) => left - right);
   const headless = partitions.filter(({ leader }) => leader == null).length;
   return (
     <Status signal={headless > 0 ? "bad" : absent.length > 0 ? "warn" : "ok"}>
-      {headless > 0 ? `${plural(headless, "partition")} without a leader`
-      : absent.length > 0 ? `broker ${absent.join(", ")} out of sync`
-      : about.replicationFactor === 1 ? `${plural(partitions.length, "partition")}, each on one broker`
-      : `${plural(partitions.length, "partition")}, all ${about.replicationFactor} replicas in sync`}
+      {headless > 0
+        ? `${plural(headless, "partition")} without a leader`
+        : absent.length > 0
+          ? `broker ${absent.join(", ")} out of sync`
+          : about.replicationFactor === 1
+            ? `${plural(partitions.length, "partition")}, each on one broker`
+            : `${plural(partitions.length, "partition")}, all ${about.replicationFactor} replicas in sync`}
     </Status>
   );
 }
@@ -118,7 +140,8 @@ function Before({ isUnderWay }: { isUnderWay: boolean }) {
   return (
     <Panel title="Steps">
       <Empty title={isUnderWay ? "Sending …" : "No record sent yet"}>
-        The trace shows the time of each step: a gateway receives the record, the leader and its followers store it, the high watermark passes it, and consumers can read it.
+        The trace shows the time of each step: a gateway receives the record, the leader and its followers store it, the
+        high watermark passes it, and consumers can read it.
       </Empty>
     </Panel>
   );
@@ -131,18 +154,31 @@ function Summary({ followed: { journey, times } }: { followed: Followed }) {
   const place = `${journey.topic}:${journey.partition}=${journey.offset}`;
   return (
     <Panel
-      title={journey.state === "refused" ? `Rejected by ${journey.topic}` : journey.offset == null ? `Sending to ${journey.topic}` : `${journey.topic}, partition ${journey.partition}, offset ${grouped(journey.offset)}`}
+      title={
+        journey.state === "refused"
+          ? `Rejected by ${journey.topic}`
+          : journey.offset == null
+            ? `Sending to ${journey.topic}`
+            : `${journey.topic}, partition ${journey.partition}, offset ${grouped(journey.offset)}`
+      }
       note={`sent at ${clockMs(journey.receivedMs)}`}
       actions={
         journey.offset != null && (
-          <Link to="/topics/$topic/records" params={{ topic: journey.topic }} search={{ from: place }} className={styles.action}>
+          <Link
+            to="/topics/$topic/records"
+            params={{ topic: journey.topic }}
+            search={{ from: place }}
+            className={styles.action}
+          >
             Open record
           </Link>
         )
       }
     >
       <Facts>
-        <Fact name="Acknowledged after">{times.acknowledgedMs === null ? "–" : `${digits(times.acknowledgedMs)} ms`}</Fact>
+        <Fact name="Acknowledged after">
+          {times.acknowledgedMs === null ? "–" : `${digits(times.acknowledgedMs)} ms`}
+        </Fact>
         <Fact name="Readable after">{readable?.toMs == null ? "–" : `${digits(readable.toMs)} ms`}</Fact>
         <Fact name="Leader">
           <Link to="/brokers/$broker" params={{ broker: String(journey.leader.id) }}>
@@ -157,7 +193,8 @@ function Summary({ followed: { journey, times } }: { followed: Followed }) {
       <p className={styles.why}>{placementWords(journey)}.</p>
       {hasMoved && (
         <p className={styles.why}>
-          <Shape signal="warn" size={10} /> The leader changed during the trace: broker {journey.leaderNow.id}, epoch {journey.leaderNow.epoch}.
+          <Shape signal="warn" size={10} /> The leader changed during the trace: broker {journey.leaderNow.id}, epoch{" "}
+          {journey.leaderNow.epoch}.
         </p>
       )}
       {journey.problem != null && (
@@ -191,15 +228,26 @@ function Way({ followed, about }: { followed: Followed; about: TopicDetail | und
           </span>
           {way !== null && (
             <span>
-              The network round trip to the gateway took {digits(way.bothMs)} ms. Gateway times assume {digits(way.requestMs)} ms for the request.
+              The network round trip to the gateway took {digits(way.bothMs)} ms. Gateway times assume{" "}
+              {digits(way.requestMs)} ms for the request.
             </span>
           )}
-          {!times.wasListening && <span>This page subscribed to the topic only after the record was sent{madeItsTopic ? ", because the topic did not exist" : ""}.</span>}
+          {!times.wasListening && (
+            <span>
+              This page subscribed to the topic only after the record was sent
+              {madeItsTopic ? ", because the topic did not exist" : ""}.
+            </span>
+          )}
         </p>
       </Panel>
       {journey.offset != null && about !== undefined && (
         <Panel title="Consumer groups" note="offsets are checked once a second">
-          <Readers key={`${journey.topic} ${journey.receivedMs}`} topic={about} partition={journey.partition} offset={journey.offset} />
+          <Readers
+            key={`${journey.topic} ${journey.receivedMs}`}
+            topic={about}
+            partition={journey.partition}
+            offset={journey.offset}
+          />
         </Panel>
       )}
     </>

@@ -15,12 +15,22 @@ export function Readers({ topic, partition, offset }: { topic: TopicDetail; part
   const names = Object.keys(topic.groups);
   const [followedMs] = useState(() => Date.now());
   if (names.length === 0 && topic.groupsComplete === false) return <GroupsNotMeasured />;
-  if (names.length === 0) return <p className="soft">No consumer group reads {topic.name}. Groups are listed here once they commit an offset.</p>;
+  if (names.length === 0)
+    return (
+      <p className="soft">No consumer group reads {topic.name}. Groups are listed here once they commit an offset.</p>
+    );
   return (
     <>
       <ul className={styles.readers} aria-label={`Groups that read ${topic.name}`}>
         {names.slice(0, GROUPS_MAX).map((group) => (
-          <Reader key={group} group={group} topic={topic.name} partition={partition} offset={offset} followedMs={followedMs} />
+          <Reader
+            key={group}
+            group={group}
+            topic={topic.name}
+            partition={partition}
+            offset={offset}
+            followedMs={followedMs}
+          />
         ))}
       </ul>
       {names.length > GROUPS_MAX && (
@@ -35,7 +45,19 @@ export function Readers({ topic, partition, offset }: { topic: TopicDetail; part
   );
 }
 
-function Reader({ group, topic, partition, offset, followedMs }: { group: string; topic: string; partition: number; offset: string; followedMs: number }) {
+function Reader({
+  group,
+  topic,
+  partition,
+  offset,
+  followedMs,
+}: {
+  group: string;
+  topic: string;
+  partition: number;
+  offset: string;
+  followedMs: number;
+}) {
   const live = useLive<GroupDetail>("group", { name: group });
   const here = live.data?.partitions.find((each) => each.topic === topic && each.partition === partition);
   const isPast = here?.committed != null && compareLong(here.committed, offset) > 0;
@@ -49,11 +71,15 @@ function Reader({ group, topic, partition, offset, followedMs }: { group: string
         {group}
       </Link>
       <Status signal={isPast ? "ok" : "off"}>
-        {live.problem !== null ? `unknown: ${live.problem.detail}`
-        : live.data === undefined ? "loading"
-        : isPast ? `record committed${seenMs === null ? "" : ` ${duration(Math.max(1, seenMs - followedMs))} after the acknowledgement`}`
-        : here?.committed == null ? "no committed offset"
-        : `committed offset ${grouped(here.committed)}`}
+        {live.problem !== null
+          ? `unknown: ${live.problem.detail}`
+          : live.data === undefined
+            ? "loading"
+            : isPast
+              ? `record committed${seenMs === null ? "" : ` ${duration(Math.max(1, seenMs - followedMs))} after the acknowledgement`}`
+              : here?.committed == null
+                ? "no committed offset"
+                : `committed offset ${grouped(here.committed)}`}
       </Status>
       <span className="soft">{here?.member == null ? "no active consumer" : `consumer ${here.member}`}</span>
     </li>

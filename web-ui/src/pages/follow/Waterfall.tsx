@@ -57,10 +57,20 @@ function Row({ step, steps, at }: { step: Step; steps: Step[]; at: (ms: number) 
         {spanWords(fromMs, toMs)}
       </span>
       <span role="cell" className={`${styles.number} soft`}>
-        {took === null ? "" : `+ ${digits(took.leastMs) === digits(took.mostMs) ? digits(took.mostMs) : `${digits(took.leastMs)} – ${digits(took.mostMs)}`}`}
+        {took === null
+          ? ""
+          : `+ ${digits(took.leastMs) === digits(took.mostMs) ? digits(took.mostMs) : `${digits(took.leastMs)} – ${digits(took.mostMs)}`}`}
       </span>
       <span role="cell" className={styles.track}>
-        {isSeen && (fromMs === toMs ? <i className={styles.dot} style={{ left: at(toMs) }} /> : <i className={styles.bar} style={{ left: at(fromMs), width: `max(6px, calc(${at(toMs)} - ${at(fromMs)}))` }} />)}
+        {isSeen &&
+          (fromMs === toMs ? (
+            <i className={styles.dot} style={{ left: at(toMs) }} />
+          ) : (
+            <i
+              className={styles.bar}
+              style={{ left: at(fromMs), width: `max(6px, calc(${at(toMs)} - ${at(fromMs)}))` }}
+            />
+          ))}
         <span className="visually-hidden">{step.meaning}</span>
       </span>
     </div>

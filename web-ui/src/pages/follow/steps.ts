@@ -44,7 +44,12 @@ export interface Transport {
 /** The latency between the page and the gateway; null while it is unknown. */
 export function transport(journey: Journey, times: PageTimes): Transport | null {
   const at = (name: StageName) => journey.stages.find((stage) => stage.name === name);
-  const sides = ([[times.toldMs, at("sent")?.toUs], [times.acknowledgedMs, at("acknowledged")?.toUs]] as const).flatMap(([pageMs, us]) => (pageMs === null || us == null ? [] : [pageMs - us / US_PER_MS]));
+  const sides = (
+    [
+      [times.toldMs, at("sent")?.toUs],
+      [times.acknowledgedMs, at("acknowledged")?.toUs],
+    ] as const
+  ).flatMap(([pageMs, us]) => (pageMs === null || us == null ? [] : [pageMs - us / US_PER_MS]));
   if (sides.length === 0) return null;
   const bothMs = Math.max(0, Math.min(...sides));
   const readableUs = at("readable")?.fromUs;
@@ -76,7 +81,12 @@ const AFTER: Record<StageName, string | null> = {
 
 /** Describes a step that was not observed. If the leader does not report it, its state is unknown. */
 function unseenWords({ standing, offset, isr }: Journey, name: StageName, broker: number | null | undefined): string {
-  const end = standing == null || offset == null ? null : name === "synced" ? standing.syncedOffset : (standing.followers[String(broker)] ?? (String(broker) in standing.followers ? "0" : null));
+  const end =
+    standing == null || offset == null
+      ? null
+      : name === "synced"
+        ? standing.syncedOffset
+        : (standing.followers[String(broker)] ?? (String(broker) in standing.followers ? "0" : null));
   const isBehind = end !== null && BigInt(end) <= BigInt(offset!);
   if (!isBehind) return "not observed: no response from the leader";
   if (name === "synced") return "not synced to disk yet: the topic does not require it";
@@ -87,7 +97,18 @@ function unseenWords({ standing, offset, isr }: Journey, name: StageName, broker
 export function stepsOf(journey: Journey, times: PageTimes): Step[] {
   const shiftMs = transport(journey, times)?.requestMs ?? 0;
   const onPage = (us: number | null | undefined) => (us == null ? null : us / US_PER_MS + shiftMs);
-  const steps: Step[] = [{ id: "page", place: "page", where: "This page", words: "sent the record", fromMs: 0, toMs: 0, after: null, meaning: "start of the time scale" }];
+  const steps: Step[] = [
+    {
+      id: "page",
+      place: "page",
+      where: "This page",
+      words: "sent the record",
+      fromMs: 0,
+      toMs: 0,
+      after: null,
+      meaning: "start of the time scale",
+    },
+  ];
   for (const { name, broker, fromUs, toUs } of journey.stages) {
     const isExact = fromUs === toUs && toUs != null;
     steps.push({
@@ -101,15 +122,44 @@ export function stepsOf(journey: Journey, times: PageTimes): Step[] {
       meaning: toUs == null ? NOT_SEEN : isExact ? READ : ASKED,
     });
   }
-  if (times.acknowledgedMs !== null) steps.push({ id: "answer", place: "page", where: "This page", words: "received the response", fromMs: times.acknowledgedMs, toMs: times.acknowledgedMs, after: "acknowledged", meaning: READ });
-  if (times.arrivedMs !== null) steps.push({ id: "arrived", place: "page", where: "This page", words: times.wasListening ? "received the record by WebSocket" : "received the record by WebSocket, subscribed after it was sent", fromMs: times.arrivedMs, toMs: times.arrivedMs, after: "readable", meaning: READ });
+  if (times.acknowledgedMs !== null)
+    steps.push({
+      id: "answer",
+      place: "page",
+      where: "This page",
+      words: "received the response",
+      fromMs: times.acknowledgedMs,
+      toMs: times.acknowledgedMs,
+      after: "acknowledged",
+      meaning: READ,
+    });
+  if (times.arrivedMs !== null)
+    steps.push({
+      id: "arrived",
+      place: "page",
+      where: "This page",
+      words: times.wasListening
+        ? "received the record by WebSocket"
+        : "received the record by WebSocket, subscribed after it was sent",
+      fromMs: times.arrivedMs,
+      toMs: times.arrivedMs,
+      after: "readable",
+      meaning: READ,
+    });
   return steps;
 }
 
 /** The minimum and maximum time between a step and the step that it depends on. */
 export function tookMs(step: Step, steps: Step[]): { leastMs: number; mostMs: number } | null {
   const before = steps.find((each) => each.id === step.after);
-  if (before === undefined || step.fromMs === null || step.toMs === null || before.fromMs === null || before.toMs === null) return null;
+  if (
+    before === undefined ||
+    step.fromMs === null ||
+    step.toMs === null ||
+    before.fromMs === null ||
+    before.toMs === null
+  )
+    return null;
   return { leastMs: Math.max(0, step.fromMs - before.toMs), mostMs: Math.max(0, step.toMs - before.fromMs) };
 }
 
@@ -134,7 +184,8 @@ export function spanWords(fromMs: number | null, toMs: number | null): string {
 
 /** Explains the choice of partition. */
 export function placementWords({ placement, partition }: Journey): string {
-  if (placement.why === "key") return `Partition ${partition} was chosen by the key: hash ${placement.keyHash} modulo ${plural(placement.partitions, "partition")}`;
+  if (placement.why === "key")
+    return `Partition ${partition} was chosen by the key: hash ${placement.keyHash} modulo ${plural(placement.partitions, "partition")}`;
   if (placement.why === "asked") return `Partition ${partition} was set in the request`;
   return `Partition ${partition} was chosen by the gateway, because the record has no key`;
 }
@@ -144,7 +195,9 @@ export function waitingWords({ standing, isr, leader }: Journey): string {
   if (standing == null) return `The leader, broker ${leader.id}, is not responding.`;
   const end = BigInt(standing.endOffset);
   const behind = isr.filter((id) => id !== leader.id && BigInt(standing.followers[id] ?? "-1") < end);
-  if (BigInt(standing.highWatermark) >= end) return `The leader, broker ${leader.id}, has not appended the record yet. The gateway is retrying.`;
-  if (behind.length === 0) return `The leader, broker ${leader.id}, has end offset ${standing.endOffset} and high watermark ${standing.highWatermark}.`;
+  if (BigInt(standing.highWatermark) >= end)
+    return `The leader, broker ${leader.id}, has not appended the record yet. The gateway is retrying.`;
+  if (behind.length === 0)
+    return `The leader, broker ${leader.id}, has end offset ${standing.endOffset} and high watermark ${standing.highWatermark}.`;
   return `The leader, broker ${leader.id}, has end offset ${standing.endOffset}. It is waiting for ${behind.map((id) => `broker ${id} (${standing.followers[id] == null ? "no offset" : `offset ${standing.followers[id]}`})`).join(", ")}.`;
 }

@@ -37,20 +37,24 @@ function listen(topic: string): Promise<Listener> {
   return new Promise((resolve) => {
     const listener: Listener = { isReady: false, cameAtMs: new Map(), onRecord: () => undefined, end: () => undefined };
     const timer = setTimeout(() => resolve(listener), LISTEN_MS_MAX);
-    listener.end = tail(topic, { from: "latest", limit: 0 }, {
-      records: (records) => {
-        const nowMs = performance.now();
-        for (const record of records) listener.cameAtMs.set(nameOf(record.partition, record.offset), nowMs);
-        listener.onRecord();
+    listener.end = tail(
+      topic,
+      { from: "latest", limit: 0 },
+      {
+        records: (records) => {
+          const nowMs = performance.now();
+          for (const record of records) listener.cameAtMs.set(nameOf(record.partition, record.offset), nowMs);
+          listener.onRecord();
+        },
+        skipped: () => undefined,
+        caughtUp: () => {
+          listener.isReady = true;
+          clearTimeout(timer);
+          resolve(listener);
+        },
+        state: () => undefined,
       },
-      skipped: () => undefined,
-      caughtUp: () => {
-        listener.isReady = true;
-        clearTimeout(timer);
-        resolve(listener);
-      },
-      state: () => undefined,
-    });
+    );
   });
 }
 
@@ -62,48 +66,63 @@ export function useJourney(): JourneyRun {
   const cleanUp = useRef<() => void>(() => undefined);
   useEffect(() => () => cleanUp.current(), []);
 
-  const follow = useCallback(async ({ topic, key, value, isThere }: { topic: string; key: string; value: string; isThere: boolean }) => {
-    cleanUp.current();
-    setProblem(null);
-    setUnderWay(true);
-    const abort = new AbortController();
-    cleanUp.current = () => abort.abort();
-    // A topic that does not exist yet has no subscription.
-    const listener = isThere ? await listen(topic) : null;
-    const timer = setTimeout(() => listener?.end(), LISTEN_MS_MAX + ARRIVES_MS_MAX);
-    cleanUp.current = () => {
-      abort.abort();
-      clearTimeout(timer);
-      listener?.end();
-    };
-    if (abort.signal.aborted) return cleanUp.current();
-    const wasListening = listener?.isReady === true;
-    const sentMs = performance.now();
-    let journey: Journey | null = null;
-    let toldMs: number | null = null;
-    let acknowledgedMs: number | null = null;
-    const show = () => {
-      if (journey === null) return;
-      const cameAtMs = journey.offset == null ? undefined : listener?.cameAtMs.get(nameOf(journey.partition, journey.offset));
-      setFollowed({ journey, times: { toldMs, acknowledgedMs, arrivedMs: cameAtMs === undefined ? null : cameAtMs - sentMs, wasListening } });
-      if (cameAtMs !== undefined) listener?.end();
-    };
-    if (listener !== null) listener.onRecord = show;
-    try {
-      await followRecord(topic, key, value, (told) => {
-        toldMs ??= performance.now() - sentMs;
-        if (told.state === "acknowledged") acknowledgedMs = performance.now() - sentMs;
-        journey = told;
-        show();
-      }, abort.signal);
-    } catch (failure) {
-      if (abort.signal.aborted) return;
-      setFollowed(journey === null ? null : { journey, times: { toldMs, acknowledgedMs, arrivedMs: null, wasListening } });
-      setProblem(problemFrom(failure));
-    } finally {
-      if (!abort.signal.aborted) setUnderWay(false);
-    }
-  }, []);
+  const follow = useCallback(
+    async ({ topic, key, value, isThere }: { topic: string; key: string; value: string; isThere: boolean }) => {
+      cleanUp.current();
+      setProblem(null);
+      setUnderWay(true);
+      const abort = new AbortController();
+      cleanUp.current = () => abort.abort();
+      // A topic that does not exist yet has no subscription.
+      const listener = isThere ? await listen(topic) : null;
+      const timer = setTimeout(() => listener?.end(), LISTEN_MS_MAX + ARRIVES_MS_MAX);
+      cleanUp.current = () => {
+        abort.abort();
+        clearTimeout(timer);
+        listener?.end();
+      };
+      if (abort.signal.aborted) return cleanUp.current();
+      const wasListening = listener?.isReady === true;
+      const sentMs = performance.now();
+      let journey: Journey | null = null;
+      let toldMs: number | null = null;
+      let acknowledgedMs: number | null = null;
+      const show = () => {
+        if (journey === null) return;
+        const cameAtMs =
+          journey.offset == null ? undefined : listener?.cameAtMs.get(nameOf(journey.partition, journey.offset));
+        setFollowed({
+          journey,
+          times: { toldMs, acknowledgedMs, arrivedMs: cameAtMs === undefined ? null : cameAtMs - sentMs, wasListening },
+        });
+        if (cameAtMs !== undefined) listener?.end();
+      };
+      if (listener !== null) listener.onRecord = show;
+      try {
+        await followRecord(
+          topic,
+          key,
+          value,
+          (told) => {
+            toldMs ??= performance.now() - sentMs;
+            if (told.state === "acknowledged") acknowledgedMs = performance.now() - sentMs;
+            journey = told;
+            show();
+          },
+          abort.signal,
+        );
+      } catch (failure) {
+        if (abort.signal.aborted) return;
+        setFollowed(
+          journey === null ? null : { journey, times: { toldMs, acknowledgedMs, arrivedMs: null, wasListening } },
+        );
+        setProblem(problemFrom(failure));
+      } finally {
+        if (!abort.signal.aborted) setUnderWay(false);
+      }
+    },
+    [],
+  );
 
   return { followed, problem, isUnderWay, send: (record) => void follow(record) };
 }

@@ -34,16 +34,20 @@ export function totalLag(group: Pick<GroupDetail, "partitions">): bigint {
 export function longestLag({ partitions, complete }: Pick<GroupDetail, "partitions" | "complete">): number | null {
   const longest = partitions.reduce((max, each) => Math.max(max, each.seconds ?? 0), 0);
   const committed = partitions.filter((each) => each.committed != null);
-  const isKnown = complete !== false && (committed.length > 0 ? committed : partitions).every((each) => each.seconds != null);
+  const isKnown =
+    complete !== false && (committed.length > 0 ? committed : partitions).every((each) => each.seconds != null);
   return longest > 0 || isKnown ? longest : null;
 }
 
 /** For a group without a reported problem. */
 function standingWords(group: GroupDetail): string {
-  if (group.hasHiddenTopics === true) return "The group also reads topics that you may not describe, so its lag is unknown.";
+  if (group.hasHiddenTopics === true)
+    return "The group also reads topics that you may not describe, so its lag is unknown.";
   if (group.complete === false) return "The lag is unknown, because a partition is unavailable.";
-  if (group.measured === false) return `The group's progress is not measured. The gateway tracks the first ${grouped(MEASURED_GROUPS_MAX)} groups by name; a new group appears within seconds.`;
-  if (Object.keys(group.members).length > 0) return longestLag(group) === null ? "The lag is not known yet." : "The group is keeping up with its producers.";
+  if (group.measured === false)
+    return `The group's progress is not measured. The gateway tracks the first ${grouped(MEASURED_GROUPS_MAX)} groups by name; a new group appears within seconds.`;
+  if (Object.keys(group.members).length > 0)
+    return longestLag(group) === null ? "The lag is not known yet." : "The group is keeping up with its producers.";
   return totalLag(group) === 0n ? "The group has no consumers and no lag." : "The group has no consumers.";
 }
 
@@ -58,10 +62,15 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
   const { range = "15m" } = route.useSearch();
   const navigate = route.useNavigate();
   const clusterId = useClusterId();
-  const series = useLive<Series>("series", { range, names: seriesNames([`group/${name}/lag_records`, `group/${name}/lag_seconds`]) });
+  const series = useLive<Series>("series", {
+    range,
+    names: seriesNames([`group/${name}/lag_records`, `group/${name}/lag_seconds`]),
+  });
   const [dialog, setDialog] = useState<"reset" | "delete" | null>(null);
   const [chosen, setChosen] = useState<{ action: "reset" | "skip"; row: GroupPartition } | null>(null);
-  const stuck = about.partitions.filter((each) => each.stuckSinceMs != null).toSorted((left, right) => left.stuckSinceMs! - right.stuckSinceMs!)[0];
+  const stuck = about.partitions
+    .filter((each) => each.stuckSinceMs != null)
+    .toSorted((left, right) => left.stuckSinceMs! - right.stuckSinceMs!)[0];
   const members = Object.keys(about.members).length;
   const values = (what: string) => series.data?.series[`group/${name}/${what}`] ?? [];
 
@@ -96,13 +105,23 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
         )}
         {stuck !== undefined && (
           <p>
-            {stuck.committed != null && <Button onClick={() => setChosen({ action: "skip", row: stuck })}>Skip the next record of {stuck.topic}-{stuck.partition}</Button>}{" "}
+            {stuck.committed != null && (
+              <Button onClick={() => setChosen({ action: "skip", row: stuck })}>
+                Skip the next record of {stuck.topic}-{stuck.partition}
+              </Button>
+            )}{" "}
             <Button onClick={() => setChosen({ action: "reset", row: stuck })}>Reset this partition</Button>
           </p>
         )}
         <Facts>
-          <Fact name="Lag (time)">{seconds(longestLag({ ...about, complete: about.complete !== false && about.hasHiddenTopics !== true }))}</Fact>
-          <Fact name="Lag">{about.complete === false || about.hasHiddenTopics === true ? "unknown" : plural(String(totalLag(about)), "record")}</Fact>
+          <Fact name="Lag (time)">
+            {seconds(longestLag({ ...about, complete: about.complete !== false && about.hasHiddenTopics !== true }))}
+          </Fact>
+          <Fact name="Lag">
+            {about.complete === false || about.hasHiddenTopics === true
+              ? "unknown"
+              : plural(String(totalLag(about)), "record")}
+          </Fact>
           <Fact name="Trend" title="in the last 5 minutes">
             {trend(values("lag_records"), series.data?.stepMs ?? 1000)}
           </Fact>
@@ -119,7 +138,14 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
         <div className={styles.charts}>
           <Panel
             title="Lag (time)"
-            actions={<Segmented<Range> label="Range" value={range} options={RANGES} onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })} />}
+            actions={
+              <Segmented<Range>
+                label="Range"
+                value={range}
+                options={RANGES}
+                onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })}
+              />
+            }
           >
             <LagChart live={series} values={values("lag_seconds")} format={seconds} label="lag in time" />
           </Panel>
@@ -131,8 +157,12 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
         <GroupMembers group={about} />
       </div>
       {dialog === "reset" && <ResetOffsets group={about} clusterId={clusterId} onClose={() => setDialog(null)} />}
-      {chosen?.action === "reset" && <ResetOffsets group={about} only={chosen.row} clusterId={clusterId} onClose={() => setChosen(null)} />}
-      {chosen?.action === "skip" && <SkipRecord group={name} row={chosen.row} clusterId={clusterId} onClose={() => setChosen(null)} />}
+      {chosen?.action === "reset" && (
+        <ResetOffsets group={about} only={chosen.row} clusterId={clusterId} onClose={() => setChosen(null)} />
+      )}
+      {chosen?.action === "skip" && (
+        <SkipRecord group={name} row={chosen.row} clusterId={clusterId} onClose={() => setChosen(null)} />
+      )}
       {dialog === "delete" && (
         <Confirm
           title={`Delete group ${name}?`}
@@ -148,13 +178,34 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
   );
 }
 
-function LagChart({ live, values, format, label }: { live: Live<Series>; values: (number | null)[]; format: (value: number) => string; label: string }) {
+function LagChart({
+  live,
+  values,
+  format,
+  label,
+}: {
+  live: Live<Series>;
+  values: (number | null)[];
+  format: (value: number) => string;
+  label: string;
+}) {
   const series = live.data;
   if (series === undefined) return <Pending of={live} />;
   if (values.every((value) => value == null)) {
     return (
-      <Empty title="No lag history">The history starts when the group is active. The table below shows the current lag.</Empty>
+      <Empty title="No lag history">
+        The history starts when the group is active. The table below shows the current lag.
+      </Empty>
     );
   }
-  return <Chart label={label} stepMs={series.stepMs} endMs={series.endMs} format={format} height={160} lines={[{ name: label, values }]} />;
+  return (
+    <Chart
+      label={label}
+      stepMs={series.stepMs}
+      endMs={series.endMs}
+      format={format}
+      height={160}
+      lines={[{ name: label, values }]}
+    />
+  );
 }

@@ -21,20 +21,37 @@ const ORDER: Record<string, (left: GroupPartition, right: GroupPartition) => num
 
 export function sortedPositions(partitions: GroupPartition[], sort: Sort): GroupPartition[] {
   const compare = ORDER[sort.key] ?? ORDER.partition!;
-  return partitions.toSorted((left, right) => (sort.order === "asc" ? 1 : -1) * compare(left, right) || ORDER.partition!(left, right));
+  return partitions.toSorted(
+    (left, right) => (sort.order === "asc" ? 1 : -1) * compare(left, right) || ORDER.partition!(left, right),
+  );
 }
 
-function Reader({ row: { member, stuckSinceMs }, group, nowMs }: { row: GroupPartition; group: GroupDetail; nowMs: number }) {
+function Reader({
+  row: { member, stuckSinceMs },
+  group,
+  nowMs,
+}: {
+  row: GroupPartition;
+  group: GroupDetail;
+  nowMs: number;
+}) {
   if (member == null) return <span className="soft">none</span>;
   return (
     <span title={member}>
-      {stuckSinceMs != null && <Tag tone="warn">no commit since {sinceWords(stuckSinceMs, nowMs)}</Tag>} {group.members[member]?.clientId ?? member}
+      {stuckSinceMs != null && <Tag tone="warn">no commit since {sinceWords(stuckSinceMs, nowMs)}</Tag>}{" "}
+      {group.members[member]?.clientId ?? member}
     </span>
   );
 }
 
 /** The group's offset and lag in each partition. */
-export function GroupPositions({ group, onAction }: { group: GroupDetail; onAction: (action: "reset" | "skip", row: GroupPartition) => void }) {
+export function GroupPositions({
+  group,
+  onAction,
+}: {
+  group: GroupDetail;
+  onAction: (action: "reset" | "skip", row: GroupPartition) => void;
+}) {
   const [sort, setSort] = useState<Sort>({ key: "records", order: "desc" });
   const nowMs = useNow(TICK_MS);
   const rows = sortedPositions(group.partitions, sort);
@@ -46,16 +63,56 @@ export function GroupPositions({ group, onAction }: { group: GroupDetail; onActi
       narrowWidth: "112px",
       sortable: true,
       cell: (row) => (
-        <Link to="/topics/$topic/records" params={{ topic: row.topic }} search={{ partition: row.partition, ...(row.committed == null ? {} : { from: `${row.topic}:${row.partition}=${row.committed}` }) }} title="Show the records at this offset">
+        <Link
+          to="/topics/$topic/records"
+          params={{ topic: row.topic }}
+          search={{
+            partition: row.partition,
+            ...(row.committed == null ? {} : { from: `${row.topic}:${row.partition}=${row.committed}` }),
+          }}
+          title="Show the records at this offset"
+        >
           {row.topic}-{row.partition}
         </Link>
       ),
     },
-    { key: "committed", title: "Committed", width: "minmax(120px, 1fr)", numeric: true, cell: (row) => (row.committed == null ? <Tag>none</Tag> : grouped(row.committed)) },
-    { key: "end", title: "End offset", width: "minmax(120px, 1fr)", numeric: true, cell: (row) => <span className="soft">{grouped(row.end)}</span> },
-    { key: "records", title: "Lag (records)", width: "minmax(112px, 1fr)", narrowWidth: "96px", numeric: true, sortable: true, cell: (row) => (row.records == null ? <Tag tone="warn">unavailable</Tag> : grouped(row.records)) },
-    { key: "seconds", title: "Lag (time)", width: "106px", numeric: true, sortable: true, cell: (row) => seconds(row.seconds) },
-    { key: "member", title: "Consumer", width: "minmax(120px, 1fr)", cell: (row) => <Reader row={row} group={group} nowMs={nowMs} /> },
+    {
+      key: "committed",
+      title: "Committed",
+      width: "minmax(120px, 1fr)",
+      numeric: true,
+      cell: (row) => (row.committed == null ? <Tag>none</Tag> : grouped(row.committed)),
+    },
+    {
+      key: "end",
+      title: "End offset",
+      width: "minmax(120px, 1fr)",
+      numeric: true,
+      cell: (row) => <span className="soft">{grouped(row.end)}</span>,
+    },
+    {
+      key: "records",
+      title: "Lag (records)",
+      width: "minmax(112px, 1fr)",
+      narrowWidth: "96px",
+      numeric: true,
+      sortable: true,
+      cell: (row) => (row.records == null ? <Tag tone="warn">unavailable</Tag> : grouped(row.records)),
+    },
+    {
+      key: "seconds",
+      title: "Lag (time)",
+      width: "106px",
+      numeric: true,
+      sortable: true,
+      cell: (row) => seconds(row.seconds),
+    },
+    {
+      key: "member",
+      title: "Consumer",
+      width: "minmax(120px, 1fr)",
+      cell: (row) => <Reader row={row} group={group} nowMs={nowMs} />,
+    },
     {
       key: "actions",
       title: <span className="visually-hidden">Actions</span>,
@@ -65,11 +122,19 @@ export function GroupPositions({ group, onAction }: { group: GroupDetail; onActi
       cell: (row) => (
         <>
           {row.committed != null && BigInt(row.records ?? 0) > 0n && (
-            <Button look="quiet" onClick={() => onAction("skip", row)} aria-label={`Skip a record of ${row.topic}-${row.partition}`}>
+            <Button
+              look="quiet"
+              onClick={() => onAction("skip", row)}
+              aria-label={`Skip a record of ${row.topic}-${row.partition}`}
+            >
               Skip
             </Button>
           )}
-          <Button look="quiet" onClick={() => onAction("reset", row)} aria-label={`Reset ${row.topic}-${row.partition}`}>
+          <Button
+            look="quiet"
+            onClick={() => onAction("reset", row)}
+            aria-label={`Reset ${row.topic}-${row.partition}`}
+          >
             Reset
           </Button>
         </>
@@ -77,7 +142,11 @@ export function GroupPositions({ group, onAction }: { group: GroupDetail; onActi
     },
   ];
   return (
-    <Panel title="Partitions" note={group.hasHiddenTopics === true ? "some are hidden from you" : plural(rows.length, "partition")} flush>
+    <Panel
+      title="Partitions"
+      note={group.hasHiddenTopics === true ? "some are hidden from you" : plural(rows.length, "partition")}
+      flush
+    >
       <Table
         label={`Partitions of group ${group.group}`}
         columns={columns}
@@ -86,33 +155,75 @@ export function GroupPositions({ group, onAction }: { group: GroupDetail; onActi
         sort={sort}
         onSort={setSort}
         {...(rows.length > VIRTUAL_FROM ? { height: 520 } : {})}
-        empty={<Empty title={group.hasHiddenTopics === true ? "You may not describe the topics of this group" : "No committed offsets"} />}
+        empty={
+          <Empty
+            title={
+              group.hasHiddenTopics === true ? "You may not describe the topics of this group" : "No committed offsets"
+            }
+          />
+        }
       />
     </Panel>
   );
 }
 
 const MEMBER_COLUMNS: Column<[string, GroupMember]>[] = [
-  { key: "client", title: "Client", width: "minmax(150px, 1fr)", cell: ([id, member]) => <span title={id}>{member.clientId}</span> },
-  { key: "host", title: "Host", width: "minmax(110px, 0.7fr)", cell: ([, member]) => <span className="soft">{member.host ?? "–"}</span> },
-  { key: "static", title: "Instance ID", hint: "group.instance.id", width: "minmax(90px, 0.6fr)", cell: ([, member]) => <span className="soft">{member.instanceId ?? "–"}</span> },
-  { key: "count", title: "Partitions", width: "80px", numeric: true, cell: ([, member]) => Object.values(member.assigned).reduce((sum, ids) => sum + ids.length, 0) },
+  {
+    key: "client",
+    title: "Client",
+    width: "minmax(150px, 1fr)",
+    cell: ([id, member]) => <span title={id}>{member.clientId}</span>,
+  },
+  {
+    key: "host",
+    title: "Host",
+    width: "minmax(110px, 0.7fr)",
+    cell: ([, member]) => <span className="soft">{member.host ?? "–"}</span>,
+  },
+  {
+    key: "static",
+    title: "Instance ID",
+    hint: "group.instance.id",
+    width: "minmax(90px, 0.6fr)",
+    cell: ([, member]) => <span className="soft">{member.instanceId ?? "–"}</span>,
+  },
+  {
+    key: "count",
+    title: "Partitions",
+    width: "80px",
+    numeric: true,
+    cell: ([, member]) => Object.values(member.assigned).reduce((sum, ids) => sum + ids.length, 0),
+  },
   {
     key: "assigned",
     title: "Assigned partitions",
     width: "minmax(220px, 2fr)",
     cell: ([, member]) => {
-      const words = Object.entries(member.assigned).map(([topic, ids]) => `${topic}: ${ids.toSorted((a, b) => a - b).join(", ")}`);
-      return <span title={words.join("; ")}>{words.length === 0 ? <span className="soft">none</span> : words.join("; ")}</span>;
+      const words = Object.entries(member.assigned).map(
+        ([topic, ids]) => `${topic}: ${ids.toSorted((a, b) => a - b).join(", ")}`,
+      );
+      return (
+        <span title={words.join("; ")}>
+          {words.length === 0 ? <span className="soft">none</span> : words.join("; ")}
+        </span>
+      );
     },
   },
 ];
 
 export function GroupMembers({ group }: { group: GroupDetail }) {
-  const members = Object.entries(group.members).toSorted(([, left], [, right]) => left.clientId.localeCompare(right.clientId));
+  const members = Object.entries(group.members).toSorted(([, left], [, right]) =>
+    left.clientId.localeCompare(right.clientId),
+  );
   return (
     <Panel title="Members" note={plural(members.length, "member")} flush>
-      <Table label={`Members of group ${group.group}`} columns={MEMBER_COLUMNS} count={members.length} rowAt={(index) => members[index]} empty={<Empty title="No active consumers">Committed offsets are retained and can be reset.</Empty>} />
+      <Table
+        label={`Members of group ${group.group}`}
+        columns={MEMBER_COLUMNS}
+        count={members.length}
+        rowAt={(index) => members[index]}
+        empty={<Empty title="No active consumers">Committed offsets are retained and can be reset.</Empty>}
+      />
     </Panel>
   );
 }

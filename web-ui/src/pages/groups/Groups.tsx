@@ -27,18 +27,68 @@ const COLUMNS: Column<GroupRow>[] = [
       </Link>
     ),
   },
-  { key: "state", title: "State", width: "130px", cell: (group) => <Status signal={groupSignal(group.state)}>{groupStateWords(group.state)}</Status> },
-  { key: "members", title: "Members", width: "82px", numeric: true, sortable: true, cell: (group) => group.members ?? "–" },
-  { key: "lag", title: "Lag (records)", width: "124px", narrowWidth: "96px", numeric: true, sortable: true, cell: (group) => grouped(group.lagRecords) },
-  { key: "seconds", title: "Lag (time)", hint: "age of the oldest unread record", width: "112px", narrowWidth: "84px", numeric: true, sortable: true, cell: (group) => seconds(group.lagSeconds) },
+  {
+    key: "state",
+    title: "State",
+    width: "130px",
+    cell: (group) => <Status signal={groupSignal(group.state)}>{groupStateWords(group.state)}</Status>,
+  },
+  {
+    key: "members",
+    title: "Members",
+    width: "82px",
+    numeric: true,
+    sortable: true,
+    cell: (group) => group.members ?? "–",
+  },
+  {
+    key: "lag",
+    title: "Lag (records)",
+    width: "124px",
+    narrowWidth: "96px",
+    numeric: true,
+    sortable: true,
+    cell: (group) => grouped(group.lagRecords),
+  },
+  {
+    key: "seconds",
+    title: "Lag (time)",
+    hint: "age of the oldest unread record",
+    width: "112px",
+    narrowWidth: "84px",
+    numeric: true,
+    sortable: true,
+    cell: (group) => seconds(group.lagSeconds),
+  },
   {
     key: "topics",
     title: "Topics",
     width: "minmax(180px, 1.4fr)",
-    cell: (group) => <span title={group.topics.join(", ")}>{group.topics.length === 0 ? <span className="soft">{group.lagRecords == null ? "not measured" : "none visible"}</span> : group.topics.join(", ")}</span>,
+    cell: (group) => (
+      <span title={group.topics.join(", ")}>
+        {group.topics.length === 0 ? (
+          <span className="soft">{group.lagRecords == null ? "not measured" : "none visible"}</span>
+        ) : (
+          group.topics.join(", ")
+        )}
+      </span>
+    ),
   },
-  { key: "protocol", title: "Protocol", hint: "consumer: KIP-848; classic: the older protocol", width: "84px", cell: (group) => <Tag>{group.protocol.toLowerCase()}</Tag> },
-  { key: "coordinator", title: "Coordinator", hint: "gateway that coordinates the group", width: "92px", numeric: true, cell: (group) => <span className="soft">{group.coordinator ?? "–"}</span> },
+  {
+    key: "protocol",
+    title: "Protocol",
+    hint: "consumer: KIP-848; classic: the older protocol",
+    width: "84px",
+    cell: (group) => <Tag>{group.protocol.toLowerCase()}</Tag>,
+  },
+  {
+    key: "coordinator",
+    title: "Coordinator",
+    hint: "gateway that coordinates the group",
+    width: "92px",
+    numeric: true,
+    cell: (group) => <span className="soft">{group.coordinator ?? "–"}</span>,
+  },
 ];
 
 export function Groups() {
@@ -46,11 +96,16 @@ export function Groups() {
   const { q = "", sort = "name", order = "asc" } = chosen;
   const navigate = route.useNavigate();
   const rows = usePagedRows<GroupRow>("groups", { q, sort, order });
-  const go = (change: Partial<typeof chosen>) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
+  const go = (change: Partial<typeof chosen>) =>
+    void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
   return (
     <>
-      <PageHead title="Groups" actions={<Search value={q} placeholder="Search groups" onChange={(text) => go({ q: text || undefined })} />}>
-        {rows.total !== undefined && (q === "" ? plural(rows.total, "consumer group") : `${plural(rows.total, "consumer group")} matching “${q}”`)}
+      <PageHead
+        title="Groups"
+        actions={<Search value={q} placeholder="Search groups" onChange={(text) => go({ q: text || undefined })} />}
+      >
+        {rows.total !== undefined &&
+          (q === "" ? plural(rows.total, "consumer group") : `${plural(rows.total, "consumer group")} matching “${q}”`)}
       </PageHead>
       {rows.problem !== null ? (
         <ProblemNote problem={rows.problem} />
@@ -67,7 +122,10 @@ export function Groups() {
             onSort={(next) => go({ sort: next.key as typeof sort, order: next.order })}
             onRange={rows.onRange}
             empty={
-              <NoneVisible things="consumer groups" title={q === "" ? "No consumer groups yet" : `No consumer group matches “${q}”`}>
+              <NoneVisible
+                things="consumer groups"
+                title={q === "" ? "No consumer groups yet" : `No consumer group matches “${q}”`}
+              >
                 Start a consumer to create a group: <code>./taffrail consume TOPIC -g NAME</code>
               </NoneVisible>
             }

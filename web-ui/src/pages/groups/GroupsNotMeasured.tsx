@@ -8,7 +8,8 @@ export const MEASURED_GROUPS_MAX = 1_000;
 export function GroupsNotMeasured() {
   return (
     <Notice>
-      Some groups are not measured. The gateway measures the first {grouped(MEASURED_GROUPS_MAX)} groups by name, while their coordinators respond. A group's own page always shows its current lag.
+      Some groups are not measured. The gateway measures the first {grouped(MEASURED_GROUPS_MAX)} groups by name, while
+      their coordinators respond. A group's own page always shows its current lag.
     </Notice>
   );
 }

@@ -42,10 +42,37 @@ export function resetWord(target: Target, detail: string, nowMs: number): string
 }
 
 const COLUMNS: Column<OffsetChange>[] = [
-  { key: "partition", title: "Partition", width: "minmax(140px, 1.2fr)", cell: (change) => `${change.topic_name}-${change.partition_id}` },
-  { key: "before", title: "Before", width: "minmax(96px, 1fr)", numeric: true, cell: (change) => (change.before == null ? <span className="soft">none</span> : grouped(change.before)) },
-  { key: "after", title: "After", width: "minmax(96px, 1fr)", numeric: true, cell: (change) => <b title={change.note ?? undefined} className={change.is_clamped ? styles.clamped : undefined}>{grouped(change.after)}</b> },
-  { key: "lag", title: "New lag", width: "minmax(90px, 1fr)", numeric: true, cell: (change) => grouped(change.lag_after) },
+  {
+    key: "partition",
+    title: "Partition",
+    width: "minmax(140px, 1.2fr)",
+    cell: (change) => `${change.topic_name}-${change.partition_id}`,
+  },
+  {
+    key: "before",
+    title: "Before",
+    width: "minmax(96px, 1fr)",
+    numeric: true,
+    cell: (change) => (change.before == null ? <span className="soft">none</span> : grouped(change.before)),
+  },
+  {
+    key: "after",
+    title: "After",
+    width: "minmax(96px, 1fr)",
+    numeric: true,
+    cell: (change) => (
+      <b title={change.note ?? undefined} className={change.is_clamped ? styles.clamped : undefined}>
+        {grouped(change.after)}
+      </b>
+    ),
+  },
+  {
+    key: "lag",
+    title: "New lag",
+    width: "minmax(90px, 1fr)",
+    numeric: true,
+    cell: (change) => grouped(change.lag_after),
+  },
 ];
 
 interface ResetProps {
@@ -69,10 +96,16 @@ export function ResetOffsets({ group, only, clusterId, onClose }: ResetProps) {
   const to = resetWord(target, detail, openedMs);
   return (
     <Confirm<OffsetReset>
-      title={only === undefined ? `Reset offsets of ${group.group}` : `Reset ${only.topic}-${only.partition} for ${group.group}`}
+      title={
+        only === undefined
+          ? `Reset offsets of ${group.group}`
+          : `Reset ${only.topic}-${only.partition} for ${group.group}`
+      }
       onClose={onClose}
       wide
-      action={(plan) => (plan === undefined || plan.data.length === 0 ? "Reset" : `Reset ${plural(plan.data.length, "partition")}`)}
+      action={(plan) =>
+        plan === undefined || plan.data.length === 0 ? "Reset" : `Reset ${plural(plan.data.length, "partition")}`
+      }
       change={to === null || clusterId === undefined ? null : resetOffsets(clusterId, group.group, to, selected, only)}
       apply={({ position }) => (position === null ? null : resetOffsets(clusterId!, group.group, position, []))}
       command={(plan) => taffrail("group reset", [group.group], { "--to": plan?.position ?? null, "--execute": true })}
@@ -81,17 +114,43 @@ export function ResetOffsets({ group, only, clusterId, onClose }: ResetProps) {
         <>
           <div className={styles.row}>
             <Field label="Reset to">
-              <Select label="Reset to" value={target} options={TARGETS} onChange={(value) => { setTarget(value); setDetail(""); }} />
+              <Select
+                label="Reset to"
+                value={target}
+                options={TARGETS}
+                onChange={(value) => {
+                  setTarget(value);
+                  setDetail("");
+                }}
+              />
             </Field>
             {about.example !== "" && (
-              <Field label={about.hint} hint={to === null && detail.trim() !== "" ? `Invalid value. Example: ${about.example}` : (interpreted(target === "time" ? to : null) ?? undefined)}>
-                <input value={detail} placeholder={about.example} aria-invalid={to === null && detail !== ""} onChange={(event) => setDetail(event.target.value)} spellCheck={false} />
+              <Field
+                label={about.hint}
+                hint={
+                  to === null && detail.trim() !== ""
+                    ? `Invalid value. Example: ${about.example}`
+                    : (interpreted(target === "time" ? to : null) ?? undefined)
+                }
+              >
+                <input
+                  value={detail}
+                  placeholder={about.example}
+                  aria-invalid={to === null && detail !== ""}
+                  onChange={(event) => setDetail(event.target.value)}
+                  spellCheck={false}
+                />
               </Field>
             )}
           </div>
           {topics.length > 1 && only === undefined && (
             <Field label="Topics">
-              <Select label="Topics" value={topic} options={[{ value: "", name: "all topics" }, ...topics.map((name) => ({ value: name, name }))]} onChange={setTopic} />
+              <Select
+                label="Topics"
+                value={topic}
+                options={[{ value: "", name: "all topics" }, ...topics.map((name) => ({ value: name, name }))]}
+                onChange={setTopic}
+              />
             </Field>
           )}
           {plan !== undefined && <Preview plan={plan} />}
@@ -111,10 +170,18 @@ function Preview({ plan }: { plan: OffsetReset }) {
         <span>
           New lag: <b>{plural(plan.total_lag_after, "record")}</b>
         </span>
-        {plan.data.some((each) => each.is_clamped) && <span className={styles.clamped}>highlighted offsets were adjusted to the available range</span>}
+        {plan.data.some((each) => each.is_clamped) && (
+          <span className={styles.clamped}>highlighted offsets were adjusted to the available range</span>
+        )}
       </p>
       <div className={styles.plan}>
-        <Table label="Changes" columns={COLUMNS} count={plan.data.length} rowAt={(index) => plan.data[index]} rowHeight={30} />
+        <Table
+          label="Changes"
+          columns={COLUMNS}
+          count={plan.data.length}
+          rowAt={(index) => plan.data[index]}
+          rowHeight={30}
+        />
       </div>
     </>
   );

@@ -12,11 +12,26 @@ import { taffrail } from "../../format/shell";
  * Moves a group past the next record of one partition. The record is read first, because the committed offset may be a gap or
  * a transaction marker. Aborted records count, because read_uncommitted consumers receive them.
  */
-export function SkipRecord({ group, row, clusterId, onClose }: { group: string; row: GroupPartition; clusterId: string | undefined; onClose: () => void }) {
+export function SkipRecord({
+  group,
+  row,
+  clusterId,
+  onClose,
+}: {
+  group: string;
+  row: GroupPartition;
+  clusterId: string | undefined;
+  onClose: () => void;
+}) {
   const { topic, partition, committed } = row;
   const next = useQuery({
     queryKey: ["next-record", topic, partition, committed],
-    queryFn: ({ signal }) => readRecords(topic, { from: `${topic}:${partition}=${committed}`, partition, limit: 1, isUncommitted: true }, signal),
+    queryFn: ({ signal }) =>
+      readRecords(
+        topic,
+        { from: `${topic}:${partition}=${committed}`, partition, limit: 1, isUncommitted: true },
+        signal,
+      ),
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
   });
@@ -30,7 +45,11 @@ export function SkipRecord({ group, row, clusterId, onClose }: { group: string; 
       action="Skip record"
       isDanger
       change={to === null || clusterId === undefined ? null : resetOffsets(clusterId, group, to, [], row)}
-      mismatch={({ data: [move] }) => (String(move?.before) === String(committed) ? null : "The group has committed another offset meanwhile. Close this dialog, and check the partition again.")}
+      mismatch={({ data: [move] }) =>
+        String(move?.before) === String(committed)
+          ? null
+          : "The group has committed another offset meanwhile. Close this dialog, and check the partition again."
+      }
       command={(plan) => taffrail("group reset", [group], { "--to": plan?.position ?? null, "--execute": true })}
     >
       {problem !== null && (
@@ -43,13 +62,22 @@ export function SkipRecord({ group, row, clusterId, onClose }: { group: string; 
       {record !== undefined && (
         <p>
           {group} will not receive the{" "}
-          <Link to="/topics/$topic/records/$partition/$offset" params={{ topic, partition: String(partition), offset: String(record.offset) }} target="_blank">
+          <Link
+            to="/topics/$topic/records/$partition/$offset"
+            params={{ topic, partition: String(partition), offset: String(record.offset) }}
+            target="_blank"
+          >
             record at offset {record.offset}
           </Link>
           . The record stays in the topic. The group's consumers must be stopped.
         </p>
       )}
-      {record !== undefined && <p>This is the first record that the group has not committed. A consumer that commits after each batch may be failing at a later one: compare this offset with its log.</p>}
+      {record !== undefined && (
+        <p>
+          This is the first record that the group has not committed. A consumer that commits after each batch may be
+          failing at a later one: compare this offset with its log.
+        </p>
+      )}
     </Confirm>
   );
 }

@@ -53,7 +53,9 @@ export function NodeStrip({ overview, nodes: live }: { overview: Overview; nodes
 }
 
 function controllerWords({ controllers, controllersUp }: Overview["counts"]): string {
-  return controllers === 0 ? "no controller is responding" : `${controllersUp} of ${plural(controllers, "controller")} up`;
+  return controllers === 0
+    ? "no controller is responding"
+    : `${controllersUp} of ${plural(controllers, "controller")} up`;
 }
 
 function quorumWords(id: string, quorum: Overview["quorum"]): string {

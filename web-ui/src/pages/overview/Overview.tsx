@@ -1,5 +1,13 @@
 import { getRouteApi, Link } from "@tanstack/react-router";
-import { type EventPage, type Health, type Nodes, type Overview as OverviewData, type Range, RANGES, type Series } from "../../api/types";
+import {
+  type EventPage,
+  type Health,
+  type Nodes,
+  type Overview as OverviewData,
+  type Range,
+  RANGES,
+  type Series,
+} from "../../api/types";
 import { Chart, newest } from "../../design/Chart";
 import { Segmented } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
@@ -64,7 +72,9 @@ export function Overview() {
             <div title="The loss of one broker stops these topics. To add replicas, run taffrail cluster rebalance --replication-factor 3">
               <dt>Single replica</dt>
               <dd>
-                <Link to="/topics" search={{ sort: "replicas", order: "asc" }}>{plural(counts.singleReplicaTopics!, "topic")}</Link>
+                <Link to="/topics" search={{ sort: "replicas", order: "asc" }}>
+                  {plural(counts.singleReplicaTopics!, "topic")}
+                </Link>
               </dd>
             </div>
           )}
@@ -82,22 +92,50 @@ export function Overview() {
       {isEmpty && (
         <Panel>
           <Empty title="No topics yet">
-            The <Link to="/playground">playground</Link> creates a topic when you send the first record, and shows the equivalent commands.
+            The <Link to="/playground">playground</Link> creates a topic when you send the first record, and shows the
+            equivalent commands.
           </Empty>
         </Panel>
       )}
 
       <div className={styles.tiles}>
-        <Tile name="Records in" value={perSecond(rates.recordsInPerS)} values={values("records_in")} colour="var(--series-1)" />
-        <Tile name="Bytes in" value={bytesPerSecond(rates.bytesInPerS)} values={values("bytes_in")} colour="var(--series-4)" />
-        <Tile name="Bytes out" value={bytesPerSecond(rates.bytesOutPerS)} values={values("bytes_out")} colour="var(--series-2)" />
-        <Tile name="Highest consumer lag" value={seconds(highest([newest(values("worst_lag_seconds")), ...worstLags.map((lag) => lag.seconds)]))} values={values("worst_lag_seconds")} colour="var(--series-3)" />
+        <Tile
+          name="Records in"
+          value={perSecond(rates.recordsInPerS)}
+          values={values("records_in")}
+          colour="var(--series-1)"
+        />
+        <Tile
+          name="Bytes in"
+          value={bytesPerSecond(rates.bytesInPerS)}
+          values={values("bytes_in")}
+          colour="var(--series-4)"
+        />
+        <Tile
+          name="Bytes out"
+          value={bytesPerSecond(rates.bytesOutPerS)}
+          values={values("bytes_out")}
+          colour="var(--series-2)"
+        />
+        <Tile
+          name="Highest consumer lag"
+          value={seconds(highest([newest(values("worst_lag_seconds")), ...worstLags.map((lag) => lag.seconds)]))}
+          values={values("worst_lag_seconds")}
+          colour="var(--series-3)"
+        />
       </div>
 
       <div className={styles.columns}>
         <Panel
           title="Throughput"
-          actions={<Segmented<Range> label="Range" value={range} options={RANGES} onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })} />}
+          actions={
+            <Segmented<Range>
+              label="Range"
+              value={range}
+              options={RANGES}
+              onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })}
+            />
+          }
         >
           {series.data === undefined ? (
             <Pending of={series} />
@@ -115,7 +153,15 @@ export function Overview() {
             />
           )}
         </Panel>
-        <Panel title="Highest consumer lag" actions={<Link to="/groups" search={{ sort: "seconds", order: "desc" }}>All groups</Link>} flush>
+        <Panel
+          title="Highest consumer lag"
+          actions={
+            <Link to="/groups" search={{ sort: "seconds", order: "desc" }}>
+              All groups
+            </Link>
+          }
+          flush
+        >
           {(counts.groups == null || counts.groups > MEASURED_GROUPS_MAX) && <GroupsNotMeasured />}
           {counts.groups != null && <WorstLags lags={worstLags} hasOffline={counts.offline !== 0} />}
         </Panel>
@@ -146,14 +192,27 @@ function sentence(parts: string[]): string {
 
 function Tally({ name, value, isBad = false }: { name: string; value: number | null | undefined; isBad?: boolean }) {
   return (
-    <div data-bad={isBad} title={value == null ? `${name} not measured` : plural(value, name.toLowerCase(), name.toLowerCase())}>
+    <div
+      data-bad={isBad}
+      title={value == null ? `${name} not measured` : plural(value, name.toLowerCase(), name.toLowerCase())}
+    >
       <dt>{name}</dt>
       <dd>{value == null || value < 100_000 ? grouped(value) : count(value)}</dd>
     </div>
   );
 }
 
-function Tile({ name, value, values, colour }: { name: string; value: string; values: readonly (number | null)[]; colour: string }) {
+function Tile({
+  name,
+  value,
+  values,
+  colour,
+}: {
+  name: string;
+  value: string;
+  values: readonly (number | null)[];
+  colour: string;
+}) {
   return (
     <section className={styles.tile}>
       <h2>{name}</h2>

@@ -40,12 +40,33 @@ export function ProblemList({ problems, isLinked = true }: { problems: HealthPro
 
 function PageLink({ problem: { page, name } }: { problem: HealthProblem }) {
   const about = name ?? "";
-  if (page === "broker") return <Link to="/brokers/$broker" params={{ broker: about }}>Broker {about}</Link>;
-  if (page === "group") return <Link to="/groups/$group" params={{ group: about }}>Group {about}</Link>;
-  if (page === "topic") return <Link to="/topics/$topic/partitions" params={{ topic: about }}>Topic {about}</Link>;
+  if (page === "broker")
+    return (
+      <Link to="/brokers/$broker" params={{ broker: about }}>
+        Broker {about}
+      </Link>
+    );
+  if (page === "group")
+    return (
+      <Link to="/groups/$group" params={{ group: about }}>
+        Group {about}
+      </Link>
+    );
+  if (page === "topic")
+    return (
+      <Link to="/topics/$topic/partitions" params={{ topic: about }}>
+        Topic {about}
+      </Link>
+    );
   if (page === "connectors") return <Link to="/connectors">Connectors</Link>;
-  if (page === "queues") return about.startsWith("webhook:") ? <Link to="/webhooks">Webhooks</Link> : <Link to="/queues">Queues</Link>;
-  if (page === "groups") return <Link to="/groups" search={{ sort: "seconds", order: "desc" }}>All groups</Link>;
+  if (page === "queues")
+    return about.startsWith("webhook:") ? <Link to="/webhooks">Webhooks</Link> : <Link to="/queues">Queues</Link>;
+  if (page === "groups")
+    return (
+      <Link to="/groups" search={{ sort: "seconds", order: "desc" }}>
+        All groups
+      </Link>
+    );
   if (page === "topics") return <Link to="/topics">All topics</Link>;
   if (page === "brokers") return <Link to="/brokers">All brokers</Link>;
   return page === "topology" ? <Link to="/topology">Topology</Link> : <Link to="/events">Events</Link>;

@@ -9,8 +9,14 @@ import { NoneVisible } from "../../design/NoneVisible";
 const SHOWN_MAX = 5;
 
 export function WorstLags({ lags, hasOffline }: { lags: WorstLag[]; hasOffline: boolean }) {
-  if (lags.length === 0 && hasOffline) return <Empty title="Lag is unknown">Groups that read an offline partition cannot be measured.</Empty>;
-  if (lags.length === 0) return <NoneVisible things="lagging groups" title="No consumer lag">Groups with the highest lag are listed here.</NoneVisible>;
+  if (lags.length === 0 && hasOffline)
+    return <Empty title="Lag is unknown">Groups that read an offline partition cannot be measured.</Empty>;
+  if (lags.length === 0)
+    return (
+      <NoneVisible things="lagging groups" title="No consumer lag">
+        Groups with the highest lag are listed here.
+      </NoneVisible>
+    );
   return (
     <ul className={styles.lags}>
       {lags.slice(0, SHOWN_MAX).map((lag) => (

@@ -17,7 +17,15 @@ const EARLIER = "-5";
 const words = (record: StoredRecord, part: "key" | "value") => preview(read(viewOf(record, part), PLAIN.auto));
 
 /** The newest records of a topic, as they arrive on its socket. */
-export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boolean; onSeen: (record: StoredRecord) => void }) {
+export function Arrivals({
+  topic,
+  isMade,
+  onSeen,
+}: {
+  topic: string;
+  isMade: boolean;
+  onSeen: (record: StoredRecord) => void;
+}) {
   const [records, setRecords] = useState<StoredRecord[]>([]);
   const [state, setState] = useState<TailState>("connecting");
   const withDates = useDates(records);
@@ -30,19 +38,25 @@ export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boo
   const isThere = isMade || topics.data?.items.some(({ name }) => name === topic) === true;
   useEffect(() => {
     if (!isThere) return undefined;
-    return tail(topic, { from: EARLIER, limit: 0 }, {
-      records: (fresh) => {
-        setRecords((held) => withNewest(held, fresh, SHOWN_MAX));
-        const newest = fresh.at(-1);
-        if (newest !== undefined) tell.current(newest);
+    return tail(
+      topic,
+      { from: EARLIER, limit: 0 },
+      {
+        records: (fresh) => {
+          setRecords((held) => withNewest(held, fresh, SHOWN_MAX));
+          const newest = fresh.at(-1);
+          if (newest !== undefined) tell.current(newest);
+        },
+        skipped: () => undefined,
+        state: setState,
       },
-      skipped: () => undefined,
-      state: setState,
-    });
+    );
   }, [topic, isThere]);
   return (
     <div className={styles.arrivals}>
-      <Status signal={state === "live" ? "ok" : "off"}>{!isThere ? "waiting for the topic" : state === "live" ? "connected" : "connecting"}</Status>
+      <Status signal={state === "live" ? "ok" : "off"}>
+        {!isThere ? "waiting for the topic" : state === "live" ? "connected" : "connecting"}
+      </Status>
       <ol aria-label={`records of ${topic}`}>
         {records.map(withDates).map((record) => (
           <li key={`${record.partition}@${record.offset}`}>

@@ -36,19 +36,37 @@ export function Playground() {
   const onSent = (answer: Produced) => {
     setSent(answer);
     setSentCount(sentCount + 1);
-    setDraft((held) => (held.value?.text === sample(sentCount + 1) ? { ...held, value: text(sample(sentCount + 2)) } : held));
+    setDraft((held) =>
+      held.value?.text === sample(sentCount + 1) ? { ...held, value: text(sample(sentCount + 2)) } : held,
+    );
   };
 
   return (
     <>
-      <PageHead title="Playground" actions={<Segmented label="Language" value={language} options={LANGUAGES} names={LANGUAGE_NAMES} onChange={setLanguage} />}>
+      <PageHead
+        title="Playground"
+        actions={
+          <Segmented
+            label="Language"
+            value={language}
+            options={LANGUAGES}
+            names={LANGUAGE_NAMES}
+            onChange={setLanguage}
+          />
+        }
+      >
         Every step uses the public HTTP API. Copy a command to run it yourself.
       </PageHead>
       <ol className={styles.steps}>
         <Step done={sent !== null}>Send a record. The topic is created automatically.</Step>
-        <Step done={isSeen}>{isSeen ? "The record was read back from the topic." : "Wait until the record is read back from the topic."}</Step>
+        <Step done={isSeen}>
+          {isSeen ? "The record was read back from the topic." : "Wait until the record is read back from the topic."}
+        </Step>
         <Step done={false}>
-          <Link to="/topics/$topic/records" params={{ topic }}>Browse the records</Link> of the topic, or read them with <code>{taffrail("consume", [topic], { "-o": "start" })}</code>
+          <Link to="/topics/$topic/records" params={{ topic }}>
+            Browse the records
+          </Link>{" "}
+          of the topic, or read them with <code>{taffrail("consume", [topic], { "-o": "start" })}</code>
         </Step>
       </ol>
       <div className={styles.columns}>
@@ -59,7 +77,10 @@ export function Playground() {
                 key={topic}
                 defaultValue={topic}
                 spellCheck={false}
-                onBlur={(event) => event.target.value.trim() !== "" && void navigate({ search: { topic: event.target.value.trim() }, replace: true })}
+                onBlur={(event) =>
+                  event.target.value.trim() !== "" &&
+                  void navigate({ search: { topic: event.target.value.trim() }, replace: true })
+                }
                 onKeyDown={(event) => event.key === "Enter" && event.currentTarget.blur()}
               />
             </Field>
@@ -67,7 +88,10 @@ export function Playground() {
         </Panel>
         <Panel title="Consume" note={`new records of ${topic}`}>
           <Arrivals key={topic} topic={topic} isMade={sentCount > 0} onSeen={setArrived} />
-          <Code text={consumeSnippet(language, gatewayAddress(), topic)} label={`consume with ${LANGUAGE_NAMES[language]}`} />
+          <Code
+            text={consumeSnippet(language, gatewayAddress(), topic)}
+            label={`consume with ${LANGUAGE_NAMES[language]}`}
+          />
         </Panel>
       </div>
     </>

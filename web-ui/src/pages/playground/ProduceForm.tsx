@@ -10,7 +10,13 @@ import { type Draft, faultOf, type HeaderDraft, type Kind, KINDS, type Part, req
 import styles from "./Playground.module.css";
 import { type Language, LANGUAGE_NAMES, requestSnippet } from "./snippets";
 
-const KIND_NAMES: Record<Kind, string> = { text: "text", int: "int (4 bytes)", long: "long (8 bytes)", base64: "base64", schema: "JSON with its schema" };
+const KIND_NAMES: Record<Kind, string> = {
+  text: "text",
+  int: "int (4 bytes)",
+  long: "long (8 bytes)",
+  base64: "base64",
+  schema: "JSON with its schema",
+};
 /** An input field becomes slow with more text. */
 const EDITED_CHARS_MAX = 100_000;
 const SHOWN_CHARS_MAX = 4_000;
@@ -29,11 +35,29 @@ interface ProduceFormProps {
 }
 
 /** Produces a record through the public API, and shows the request. */
-export function ProduceForm({ topic, draft, onDraft, onSent, language, children, after, isOpen = false }: ProduceFormProps) {
-  const parts = [draft.key, ...(draft.value === null ? [] : [draft.value]), ...draft.headers.flatMap(({ value }) => (value === null ? [] : [value]))];
-  const isReady = parts.every((part) => faultOf(part) === null) && draft.headers.every(({ name, isStored }) => name !== "" || isStored === true);
+export function ProduceForm({
+  topic,
+  draft,
+  onDraft,
+  onSent,
+  language,
+  children,
+  after,
+  isOpen = false,
+}: ProduceFormProps) {
+  const parts = [
+    draft.key,
+    ...(draft.value === null ? [] : [draft.value]),
+    ...draft.headers.flatMap(({ value }) => (value === null ? [] : [value])),
+  ];
+  const isReady =
+    parts.every((part) => faultOf(part) === null) &&
+    draft.headers.every(({ name, isStored }) => name !== "" || isStored === true);
   const request = useMemo(() => (isReady ? requestOf(topic, draft) : null), [isReady, topic, draft]);
-  const snippet = useMemo(() => (request === null ? "" : requestSnippet(language, gatewayAddress(), request)), [language, request]);
+  const snippet = useMemo(
+    () => (request === null ? "" : requestSnippet(language, gatewayAddress(), request)),
+    [language, request],
+  );
   const change = (part: Partial<Draft>) => onDraft({ ...draft, ...part });
 
   const sending = useAction(async (ready: ProduceRequest) => {
@@ -55,18 +79,36 @@ export function ProduceForm({ topic, draft, onDraft, onSent, language, children,
       >
         <div className={children === undefined ? undefined : styles.pair}>
           {children}
-          <PartField label="Key, if any" part={draft.key} onChange={(key) => change({ key })} placeholder="same key, same partition" />
+          <PartField
+            label="Key, if any"
+            part={draft.key}
+            onChange={(key) => change({ key })}
+            placeholder="same key, same partition"
+          />
         </div>
-        {draft.value === null ? <p className="soft">A tombstone has no value. In a compacted topic it deletes the key.</p> : <PartField label="Value" part={draft.value} onChange={(value) => change({ value })} isLong />}
+        {draft.value === null ? (
+          <p className="soft">A tombstone has no value. In a compacted topic it deletes the key.</p>
+        ) : (
+          <PartField label="Value" part={draft.value} onChange={(value) => change({ value })} isLong />
+        )}
         <details open={isOpen || undefined} className={styles.more}>
           <summary>Headers, partition, tombstone</summary>
           <Headers headers={draft.headers} onChange={(headers) => change({ headers })} />
           <div className={styles.options}>
             <Field label="Partition">
-              <input value={draft.partition} inputMode="numeric" placeholder="chosen by the key" onChange={(event) => change({ partition: event.target.value })} />
+              <input
+                value={draft.partition}
+                inputMode="numeric"
+                placeholder="chosen by the key"
+                onChange={(event) => change({ partition: event.target.value })}
+              />
             </Field>
             <label className={styles.check}>
-              <input type="checkbox" checked={draft.value === null} onChange={(event) => change({ value: event.target.checked ? null : text("") })} />
+              <input
+                type="checkbox"
+                checked={draft.value === null}
+                onChange={(event) => change({ value: event.target.checked ? null : text("") })}
+              />
               Tombstone (no value)
             </label>
           </div>
@@ -77,13 +119,20 @@ export function ProduceForm({ topic, draft, onDraft, onSent, language, children,
           </Button>
           {sent !== undefined && (
             <span role="status">
-              <Shape signal="ok" size={9} /> partition {sent.partition}, offset {sent.offset}: committed after {sent.tookMs.toFixed(0)} ms {after?.(sent)}
+              <Shape signal="ok" size={9} /> partition {sent.partition}, offset {sent.offset}: committed after{" "}
+              {sent.tookMs.toFixed(0)} ms {after?.(sent)}
             </span>
           )}
         </div>
         {problem !== null && <ProblemNote problem={problem} />}
       </form>
-      {request !== null && <Code text={snippet.length > SHOWN_CHARS_MAX ? `${snippet.slice(0, SHOWN_CHARS_MAX)}…` : snippet} copied={snippet} label={`produce with ${LANGUAGE_NAMES[language]}`} />}
+      {request !== null && (
+        <Code
+          text={snippet.length > SHOWN_CHARS_MAX ? `${snippet.slice(0, SHOWN_CHARS_MAX)}…` : snippet}
+          copied={snippet}
+          label={`produce with ${LANGUAGE_NAMES[language]}`}
+        />
+      )}
     </>
   );
 }
@@ -100,20 +149,34 @@ interface PartFieldProps {
 function PartField({ label, part, onChange, placeholder, isLong = false }: PartFieldProps) {
   const [isEdited, setEdited] = useState(false);
   const fault = faultOf(part);
-  const field = { value: part.text, spellCheck: false, placeholder, "aria-invalid": fault !== null, onChange: (event: { target: { value: string } }) => onChange({ ...part, text: event.target.value }) };
+  const field = {
+    value: part.text,
+    spellCheck: false,
+    placeholder,
+    "aria-invalid": fault !== null,
+    onChange: (event: { target: { value: string } }) => onChange({ ...part, text: event.target.value }),
+  };
   if (part.text.length > EDITED_CHARS_MAX && !isEdited) {
     return (
       <p className={styles.kept}>
-        {label}: {bytes(part.kind === "base64" ? (part.text.length * 3) / 4 : part.text.length)}, unchanged <Button onClick={() => setEdited(true)}>Edit</Button>
+        {label}: {bytes(part.kind === "base64" ? (part.text.length * 3) / 4 : part.text.length)}, unchanged{" "}
+        <Button onClick={() => setEdited(true)}>Edit</Button>
       </p>
     );
   }
   return (
     <div className={styles.part}>
-      <Field label={label} hint={fault ?? (part.kind === "schema" ? `Schema ID ${part.original?.decoded.schemaId}` : undefined)}>
+      <Field
+        label={label}
+        hint={fault ?? (part.kind === "schema" ? `Schema ID ${part.original?.decoded.schemaId}` : undefined)}
+      >
         {isLong ? <textarea rows={5} {...field} /> : <input {...field} />}
       </Field>
-      <select aria-label={isLong ? "Value type" : "Key type"} value={part.kind} onChange={(event) => onChange({ ...part, kind: event.target.value as Kind })}>
+      <select
+        aria-label={isLong ? "Value type" : "Key type"}
+        value={part.kind}
+        onChange={(event) => onChange({ ...part, kind: event.target.value as Kind })}
+      >
         {[...KINDS, ...(part.original === undefined ? [] : ["schema" as const])].map((kind) => (
           <option key={kind} value={kind}>
             {KIND_NAMES[kind]}
@@ -125,22 +188,35 @@ function PartField({ label, part, onChange, placeholder, isLong = false }: PartF
 }
 
 function Headers({ headers, onChange }: { headers: HeaderDraft[]; onChange: (headers: HeaderDraft[]) => void }) {
-  const put = (at: number, header: HeaderDraft) => onChange(headers.map((each, index) => (index === at ? header : each)));
+  const put = (at: number, header: HeaderDraft) =>
+    onChange(headers.map((each, index) => (index === at ? header : each)));
   return (
     <div className={styles.headers}>
       {headers.map((header, index) => (
         <div key={index}>
-          <input value={header.name} aria-label={`Name of header ${index + 1}`} placeholder="name" spellCheck={false} onChange={(event) => put(index, { ...header, name: event.target.value })} />
+          <input
+            value={header.name}
+            aria-label={`Name of header ${index + 1}`}
+            placeholder="name"
+            spellCheck={false}
+            onChange={(event) => put(index, { ...header, name: event.target.value })}
+          />
           <input
             value={header.value?.text ?? ""}
             aria-label={`Value of header ${index + 1}`}
             aria-invalid={header.value !== null && faultOf(header.value) !== null}
             placeholder={header.value === null ? "null" : "value"}
             spellCheck={false}
-            onChange={(event) => put(index, { ...header, value: { kind: header.value?.kind ?? "text", text: event.target.value } })}
+            onChange={(event) =>
+              put(index, { ...header, value: { kind: header.value?.kind ?? "text", text: event.target.value } })
+            }
           />
           {header.value?.kind === "base64" && <span className="soft">base64</span>}
-          <Button look="quiet" aria-label={`Remove header ${index + 1}`} onClick={() => onChange(headers.filter((_, each) => each !== index))}>
+          <Button
+            look="quiet"
+            aria-label={`Remove header ${index + 1}`}
+            onClick={() => onChange(headers.filter((_, each) => each !== index))}
+          >
             Remove
           </Button>
         </div>

@@ -9,8 +9,19 @@ import { SchemaView } from "../schemas/SchemaView";
 import styles from "./Playground.module.css";
 
 /** The latest schema of a topic's keys or values, and a sample that fills the form. */
-export function SchemaHint({ row, part, onSample }: { row: SubjectRow; part: "key" | "value"; onSample: (json: string) => void }) {
-  const subject = useQuery({ queryKey: [...SCHEMAS_KEY, "subject", row.subject], queryFn: ({ signal }) => readSubject(row.subject, signal) });
+export function SchemaHint({
+  row,
+  part,
+  onSample,
+}: {
+  row: SubjectRow;
+  part: "key" | "value";
+  onSample: (json: string) => void;
+}) {
+  const subject = useQuery({
+    queryKey: [...SCHEMAS_KEY, "subject", row.subject],
+    queryFn: ({ signal }) => readSubject(row.subject, signal),
+  });
   const latest = subject.data?.versions.findLast((version) => version.deleted !== true);
   const sample = useMemo(() => (latest === undefined ? null : sampleOf(languageOf(latest), latest.schema)), [latest]);
   if (latest === undefined) return <Pending of={subject} rows={1} />;

@@ -40,7 +40,8 @@ export const text = (words: string): Part => ({ kind: "text", text: words });
 export const NO_RECORD: Draft = { key: text(""), value: text(""), headers: [], partition: "" };
 
 /** Form fields alter carriage returns, and a single-line field drops line feeds. */
-const changesInField = (words: string, isLine: boolean) => words.includes("\r") || words.includes("\0") || (isLine && words.includes("\n"));
+const changesInField = (words: string, isLine: boolean) =>
+  words.includes("\r") || words.includes("\0") || (isLine && words.includes("\n"));
 
 function partOf(bytes: StoredBytes | null, isLine: boolean, decoded: Decoded | null = null): Part | null {
   if (bytes === null) return null;
@@ -67,7 +68,10 @@ const BYTES = { int: 4, long: 8 } as const;
 export function faultOf({ kind, text: words }: Part): string | null {
   if (kind === "text") return null;
   if (kind === "schema") return isJson(words) ? null : "Enter valid JSON.";
-  if (kind === "base64") return /^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(words) && words.replace(/[\s=]/g, "").length % 4 !== 1 ? null : "Enter valid base64.";
+  if (kind === "base64")
+    return /^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(words) && words.replace(/[\s=]/g, "").length % 4 !== 1
+      ? null
+      : "Enter valid base64.";
   const [least, most] = LIMITS[kind];
   if (!/^-?\d+$/.test(words.trim())) return "Enter an integer.";
   const number = BigInt(words.trim());
@@ -84,9 +88,11 @@ function numberBytes(kind: "int" | "long", words: string): Uint8Array {
 }
 
 /** Re-encoding the decoded view may not reproduce the stored bytes, so only an edited part is encoded. */
-const isEdited = ({ text: words, original }: Part) => original !== undefined && words !== inOneLine(original.decoded.json);
+const isEdited = ({ text: words, original }: Part) =>
+  original !== undefined && words !== inOneLine(original.decoded.json);
 
-const schemaParameter = (name: string, part: Part | null) => (part?.kind === "schema" && isEdited(part) ? `&${name}_schema_id=${part.original!.decoded.schemaId}` : "");
+const schemaParameter = (name: string, part: Part | null) =>
+  part?.kind === "schema" && isEdited(part) ? `&${name}_schema_id=${part.original!.decoded.schemaId}` : "";
 
 function jsonOf(part: Part | null): string {
   if (part === null) return "null";
@@ -97,7 +103,9 @@ function jsonOf(part: Part | null): string {
 
 /** Typed JSON is sent as a string. Without this field, a schema that accepts strings would store it as one. */
 const formatOf = (name: string, part: Part | null) =>
-  part !== null && (part.kind === "text" || (part.kind === "schema" && isEdited(part))) && isJson(part.text) ? [`"${name}_format":"string"`] : [];
+  part !== null && (part.kind === "text" || (part.kind === "schema" && isEdited(part))) && isJson(part.text)
+    ? [`"${name}_format":"string"`]
+    : [];
 
 /** A valid HTTP header value: printable ASCII without leading or trailing spaces. */
 export const FITS_A_HEADER = /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/;
@@ -113,17 +121,32 @@ export function requestOf(topic: string, { key, value, headers, partition }: Dra
   const path = `/topics/${encodeURIComponent(topic)}/records`;
   const place = partition.trim();
   const hasKey = key.kind !== "text" || key.text !== "";
-  const isPlain = value?.kind === "text" && value.text !== "" && value.text.length <= PLAIN_CHARS_MAX && headers.length === 0 && (!hasKey || (key.kind === "text" && FITS_A_HEADER.test(key.text)));
+  const isPlain =
+    value?.kind === "text" &&
+    value.text !== "" &&
+    value.text.length <= PLAIN_CHARS_MAX &&
+    headers.length === 0 &&
+    (!hasKey || (key.kind === "text" && FITS_A_HEADER.test(key.text)));
   if (isPlain) {
-    return { path: place === "" ? path : `${path}?partition=${encodeURIComponent(place)}`, headers: hasKey ? { "Kafka-Key": key.text } : {}, body: value.text };
+    return {
+      path: place === "" ? path : `${path}?partition=${encodeURIComponent(place)}`,
+      headers: hasKey ? { "Kafka-Key": key.text } : {},
+      body: value.text,
+    };
   }
   const members = [
     ...(hasKey ? [`"key":${jsonOf(key)}`] : []),
     `"value":${jsonOf(value)}`,
     ...formatOf("key", key),
     ...formatOf("value", value),
-    ...(headers.length === 0 ? [] : [`"headers":{${headers.map((header) => `${JSON.stringify(header.name)}:${jsonOf(header.value)}`).join(",")}}`]),
+    ...(headers.length === 0
+      ? []
+      : [`"headers":{${headers.map((header) => `${JSON.stringify(header.name)}:${jsonOf(header.value)}`).join(",")}}`]),
     ...(place === "" ? [] : [`"partition":${/^\d+$/.test(place) ? place : JSON.stringify(place)}`]),
   ];
-  return { path: `${path}?mode=record${schemaParameter("key", key)}${schemaParameter("value", value)}`, headers: { "Content-Type": "application/x-ndjson" }, body: `{${members.join(",")}}` };
+  return {
+    path: `${path}?mode=record${schemaParameter("key", key)}${schemaParameter("value", value)}`,
+    headers: { "Content-Type": "application/x-ndjson" },
+    body: `{${members.join(",")}}`,
+  };
 }

@@ -25,8 +25,16 @@ export function cliSnippet({ topic, key, value }: Omit<Produce, "origin">): stri
 /**
  * @param path another endpoint that accepts records in the same way
  */
-export function produceSnippet(language: Language, { origin, topic, key, value }: Produce, path = `/topics/${encodeURIComponent(topic)}/records`): string {
-  return requestSnippet(language, origin, { path, headers: FITS_A_HEADER.test(key) ? { "Kafka-Key": key } : keyHeader(key), body: value });
+export function produceSnippet(
+  language: Language,
+  { origin, topic, key, value }: Produce,
+  path = `/topics/${encodeURIComponent(topic)}/records`,
+): string {
+  return requestSnippet(language, origin, {
+    path,
+    headers: FITS_A_HEADER.test(key) ? { "Kafka-Key": key } : keyHeader(key),
+    body: value,
+  });
 }
 
 /** The maximum length of one argument on a shell command line. */
@@ -35,11 +43,13 @@ const WORD_BYTES_MAX = 100_000;
 export function requestSnippet(language: Language, origin: string, { path, headers, body }: ProduceRequest): string {
   const url = origin + path;
   const named = Object.entries(headers);
-  const asObject = (between: string) => `{ ${named.map(([name, value]) => `${quoted(name)}: ${quoted(value)}`).join(between)} }`;
+  const asObject = (between: string) =>
+    `{ ${named.map(([name, value]) => `${quoted(name)}: ${quoted(value)}`).join(between)} }`;
   switch (language) {
     case "curl": {
       const options = named.map(([name, value]) => `-H ${shellWord(`${name}: ${value}`)}`);
-      if (body.length > WORD_BYTES_MAX) return [`curl --data-binary @-`, ...options, `${shellWord(url)} <<'END'`].join(" \\\n  ") + `\n${body}\nEND`;
+      if (body.length > WORD_BYTES_MAX)
+        return [`curl --data-binary @-`, ...options, `${shellWord(url)} <<'END'`].join(" \\\n  ") + `\n${body}\nEND`;
       return [shellCommand("curl", ...curlData(body)), ...options, shellWord(url)].join(" \\\n  ");
     }
     case "javascript":

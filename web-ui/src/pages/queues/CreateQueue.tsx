@@ -8,7 +8,13 @@ import { settingPairs } from "../topics/settingLines";
 import { TopicField } from "../topics/TopicField";
 import { useQueueSettings } from "./useQueueSettings";
 
-export function CreateQueue({ onClose, onDone }: { onClose: () => void; onDone: (topic: string, group: string) => void }) {
+export function CreateQueue({
+  onClose,
+  onDone,
+}: {
+  onClose: () => void;
+  onDone: (topic: string, group: string) => void;
+}) {
   const [topic, setTopic] = useState("");
   const [typedGroup, setGroup] = useState("");
   const group = typedGroup.trim();
@@ -19,13 +25,22 @@ export function CreateQueue({ onClose, onDone }: { onClose: () => void; onDone: 
       onClose={onClose}
       action="Create queue"
       change={topic !== "" && group !== "" && configs !== null ? createQueue(topic, group, configs) : null}
-      mismatch={({ targets: [queue] }) => (queue?.exists === true ? alreadyExists(`Group ${group} already has a queue on ${topic}. Use another group.`) : null)}
+      mismatch={({ targets: [queue] }) =>
+        queue?.exists === true
+          ? alreadyExists(`Group ${group} already has a queue on ${topic}. Use another group.`)
+          : null
+      }
       command={taffrail("queue create", [topic, group], { "-c": settingPairs(configs ?? {}) })}
       onDone={() => onDone(topic, group)}
     >
       <TopicField hint="The topic whose records the workers process" value={topic} onChange={setTopic} />
       <Field label="Group" hint="The name that the workers share. Each record goes to one of them">
-        <input value={typedGroup} onChange={(event) => setGroup(event.target.value)} spellCheck={false} autoComplete="off" />
+        <input
+          value={typedGroup}
+          onChange={(event) => setGroup(event.target.value)}
+          spellCheck={false}
+          autoComplete="off"
+        />
       </Field>
       {fields}
     </Confirm>

@@ -1,7 +1,16 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { type Queue, type QueuePartition, QUEUES_KEY, readQueue, redrive, REDRIVE_MAX, type Redriven, setPaused } from "../../api/queues";
+import {
+  type Queue,
+  type QueuePartition,
+  QUEUES_KEY,
+  readQueue,
+  redrive,
+  REDRIVE_MAX,
+  type Redriven,
+  setPaused,
+} from "../../api/queues";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import { Fact, Facts, Notice, Panel } from "../../design/Panel";
@@ -17,8 +26,25 @@ import { isDiscarding, redriveSummary } from "./queueState";
 export const REFRESH_MS = 3_000;
 
 const COLUMNS: Column<QueuePartition>[] = [
-  { key: "partition", title: "Partition", width: "84px", narrowWidth: "60px", numeric: true, cell: (row) => row.partition },
-  { key: "problem", title: "Problem", width: "minmax(200px, 1fr)", cell: ({ problem }) => problem !== null && <span title={problem}><Status signal="bad">{problem}</Status></span> },
+  {
+    key: "partition",
+    title: "Partition",
+    width: "84px",
+    narrowWidth: "60px",
+    numeric: true,
+    cell: (row) => row.partition,
+  },
+  {
+    key: "problem",
+    title: "Problem",
+    width: "minmax(200px, 1fr)",
+    cell: ({ problem }) =>
+      problem !== null && (
+        <span title={problem}>
+          <Status signal="bad">{problem}</Status>
+        </span>
+      ),
+  },
   ...COUNT_COLUMNS,
 ];
 
@@ -26,7 +52,11 @@ const COLUMNS: Column<QueuePartition>[] = [
 export function QueuePanel({ queue }: { queue: Queue }) {
   const { topic, group } = queue;
   const cache = useQueryClient();
-  const found = useQuery({ queryKey: [...QUEUES_KEY, topic, group], queryFn: ({ signal }) => readQueue(queue, signal), refetchInterval: REFRESH_MS });
+  const found = useQuery({
+    queryKey: [...QUEUES_KEY, topic, group],
+    queryFn: ({ signal }) => readQueue(queue, signal),
+    refetchInterval: REFRESH_MS,
+  });
   // The action is fixed when its dialog opens, even if somebody else pauses the queue meanwhile.
   const [action, setAction] = useState<"Pause" | "Resume" | "Redrive" | "List" | null>(null);
   const [summary, setSummary] = useState<string | null>(null);
@@ -55,26 +85,50 @@ export function QueuePanel({ queue }: { queue: Queue }) {
         {summary !== null && <Notice>{summary}</Notice>}
         {isDiscarding(found.data) && (
           <Notice>
-            This queue has discarded records that failed. To keep them, set <code>errors.deadletterqueue.topic.name</code> for its group.
+            This queue has discarded records that failed. To keep them, set{" "}
+            <code>errors.deadletterqueue.topic.name</code> for its group.
           </Notice>
         )}
         <Facts>
           <Fact name="Dead-letter topic">
             {deadLetterTopic === undefined && "no permission to read the settings"}
             {deadLetterTopic === "" && "none: failed records are discarded"}
-            {deadLetterTopic ? <Link to="/topics/$topic/records" params={{ topic: deadLetterTopic }}>{deadLetterTopic}</Link> : null}
+            {deadLetterTopic ? (
+              <Link to="/topics/$topic/records" params={{ topic: deadLetterTopic }}>
+                {deadLetterTopic}
+              </Link>
+            ) : null}
           </Fact>
           <Fact name="Being written to it">{grouped(dead_lettering)}</Fact>
           <Fact name="Discarded">{grouped(discarded)}</Fact>
-          <Fact name="Lost" title="Records that were deleted before they were finished">{grouped(lost_offsets)}</Fact>
+          <Fact name="Lost" title="Records that were deleted before they were finished">
+            {grouped(lost_offsets)}
+          </Fact>
         </Facts>
       </Panel>
       <Panel flush>
-        <Table label="Partitions of the queue" columns={COLUMNS} count={partitions.length} rowAt={(index) => partitions[index]} keyAt={(index) => index} />
+        <Table
+          label="Partitions of the queue"
+          columns={COLUMNS}
+          count={partitions.length}
+          rowAt={(index) => partitions[index]}
+          keyAt={(index) => index}
+        />
       </Panel>
       {(action === "Pause" || action === "Resume") && (
-        <Confirm title={`${action} the group ${group}?`} onClose={close} action={action} change={setPaused(queue, action === "Pause")} mismatch={(plan) => (plan.targets[0]?.exists === false ? "The queue was deleted. Reload the page." : null)} command={taffrail(`queue ${action.toLowerCase()}`, [topic, group])} onDone={refresh}>
-          <p>This applies to all topics of the group. While it is paused, workers receive no records, but can settle those that they hold.</p>
+        <Confirm
+          title={`${action} the group ${group}?`}
+          onClose={close}
+          action={action}
+          change={setPaused(queue, action === "Pause")}
+          mismatch={(plan) => (plan.targets[0]?.exists === false ? "The queue was deleted. Reload the page." : null)}
+          command={taffrail(`queue ${action.toLowerCase()}`, [topic, group])}
+          onDone={refresh}
+        >
+          <p>
+            This applies to all topics of the group. While it is paused, workers receive no records, but can settle
+            those that they hold.
+          </p>
         </Confirm>
       )}
       {action === "List" && <DeadLetterList queue={queue} onClose={close} />}

@@ -18,9 +18,20 @@ import { NoneVisible } from "../../design/NoneVisible";
 const route = getRouteApi("/queues");
 
 const COLUMNS: Column<Queue>[] = [
-  { key: "group", title: "Group", width: "minmax(180px, 2fr)", narrowWidth: "92px", cell: (row) => <b title={row.group}>{row.group}</b> },
+  {
+    key: "group",
+    title: "Group",
+    width: "minmax(180px, 2fr)",
+    narrowWidth: "92px",
+    cell: (row) => <b title={row.group}>{row.group}</b>,
+  },
   { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
-  { key: "state", title: "State", width: "96px", cell: (row) => <Status signal={stateOf(row).signal}>{stateOf(row).words}</Status> },
+  {
+    key: "state",
+    title: "State",
+    width: "96px",
+    cell: (row) => <Status signal={stateOf(row).signal}>{stateOf(row).words}</Status>,
+  },
   ...COUNT_COLUMNS,
 ];
 
@@ -31,13 +42,24 @@ export function Queues() {
   const search = route.useSearch();
   const navigate = route.useNavigate();
   const [isCreating, setCreating] = useState(false);
-  const found = useQuery({ queryKey: QUEUES_KEY, queryFn: ({ signal }) => readQueues(signal), refetchInterval: REFRESH_MS });
+  const found = useQuery({
+    queryKey: QUEUES_KEY,
+    queryFn: ({ signal }) => readQueues(signal),
+    refetchInterval: REFRESH_MS,
+  });
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
   const queues = found.data;
   const chosen = queues.find(({ topic, group }) => topic === search.topic && group === search.group);
   return (
     <>
-      <PageHead title="Queues" actions={<Button look="primary" onClick={() => setCreating(true)}>Create queue</Button>}>
+      <PageHead
+        title="Queues"
+        actions={
+          <Button look="primary" onClick={() => setCreating(true)}>
+            Create queue
+          </Button>
+        }
+      >
         {queues.length > 0 && plural(queues.length, "queue")}
       </PageHead>
       <div className={styles.page}>
@@ -52,7 +74,8 @@ export function Queues() {
             isMarked={(row) => row === chosen}
             empty={
               <NoneVisible things="queues" title="No queues yet">
-                A queue gives each record of a topic to one worker. Create one here, or start a worker: a Kafka share consumer, or <code>POST /topics/TOPIC/queues/GROUP/receive</code>.
+                A queue gives each record of a topic to one worker. Create one here, or start a worker: a Kafka share
+                consumer, or <code>POST /topics/TOPIC/queues/GROUP/receive</code>.
               </NoneVisible>
             }
           />

@@ -11,17 +11,40 @@ export function stateOf(queue: Queue): { signal: Signal; words: string } {
   if (queue.problem) return { signal: "bad", words: "problem" };
   if (queue.paused) return { signal: "off", words: "paused" };
   if (isDiscarding(queue)) return { signal: "warn", words: "discards" };
-  return { signal: "ok", words: queue.ready + (queue.in_flight ?? 0) + (queue.delayed ?? 0) + (queue.blocked ?? 0) + (queue.dead_lettering ?? 0) === 0 ? "empty" : "active" };
+  return {
+    signal: "ok",
+    words:
+      queue.ready +
+        (queue.in_flight ?? 0) +
+        (queue.delayed ?? 0) +
+        (queue.blocked ?? 0) +
+        (queue.dead_lettering ?? 0) ===
+      0
+        ? "empty"
+        : "active",
+  };
 }
 
-export function redriveSummary({ examined, redriven, deleted, postponed, remaining, deleted_records }: Redriven): string {
+export function redriveSummary({
+  examined,
+  redriven,
+  deleted,
+  postponed,
+  remaining,
+  deleted_records,
+}: Redriven): string {
   if (examined === 0 && remaining === 0) return "There are no dead letters to redrive.";
-  const positions = deleted_records.slice(0, DELETED_SHOWN_MAX).map(({ partition, offset }) => `${partition}@${offset}`);
+  const positions = deleted_records
+    .slice(0, DELETED_SHOWN_MAX)
+    .map(({ partition, offset }) => `${partition}@${offset}`);
   return [
     `Read ${plural(examined, "dead letter")}, and queued ${plural(redriven, "record")} again.`,
-    deleted > 0 && `No longer in the topic: ${grouped(deleted)} (partition@offset: ${positions.join(", ")}${deleted > positions.length ? ", …" : ""}). If their dead letters have copies, produce those instead.`,
+    deleted > 0 &&
+      `No longer in the topic: ${grouped(deleted)} (partition@offset: ${positions.join(", ")}${deleted > positions.length ? ", …" : ""}). If their dead letters have copies, produce those instead.`,
     postponed > 0 && `Postponed: ${grouped(postponed)}.`,
-    remaining === 0 ? "No dead letters are left." : `Left: ${remaining === null ? "unknown" : `at most ${grouped(remaining)}`}. Repeat the redrive.`,
+    remaining === 0
+      ? "No dead letters are left."
+      : `Left: ${remaining === null ? "unknown" : `at most ${grouped(remaining)}`}. Repeat the redrive.`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -36,5 +59,7 @@ export function waitingSummary({ waiting_records: { length }, remaining }: DeadL
 export function resendSummary({ redriven, deleted, postponed }: Redriven): string {
   if (redriven > 0) return "The record is queued again.";
   if (deleted > 0) return "The record is no longer in the topic. If its dead letter has a copy, produce that instead.";
-  return postponed > 0 ? "The queue cannot take the record now. Try again." : "The dead letter was not among those that were read, so nothing was resent.";
+  return postponed > 0
+    ? "The queue cannot take the record now. Try again."
+    : "The dead letter was not among those that were read, so nothing was resent.";
 }

@@ -13,19 +13,30 @@ const STARTS = [
  *
  * @returns `configs` is null while a line is invalid
  */
-export function useQueueSettings(example: string, hint: string): { configs: Record<string, string> | null; fields: ReactNode } {
+export function useQueueSettings(
+  example: string,
+  hint: string,
+): { configs: Record<string, string> | null; fields: ReactNode } {
   const [start, setStart] = useState("earliest");
   const [lines, setLines] = useState("");
   const { settings, problem } = readSettings(lines);
   return {
-    configs: problem === null ? { ...(start === "earliest" ? {} : { "share.auto.offset.reset": start }), ...settings } : null,
+    configs:
+      problem === null ? { ...(start === "earliest" ? {} : { "share.auto.offset.reset": start }), ...settings } : null,
     fields: (
       <>
         <Field label="Start at">
           <Select label="Start at" value={start} options={STARTS} onChange={setStart} />
         </Field>
         <Field label="Settings" hint={problem ?? `Optional, one per line. ${hint}`}>
-          <textarea rows={2} value={lines} placeholder={example} aria-invalid={problem !== null} onChange={(event) => setLines(event.target.value)} spellCheck={false} />
+          <textarea
+            rows={2}
+            value={lines}
+            placeholder={example}
+            aria-invalid={problem !== null}
+            onChange={(event) => setLines(event.target.value)}
+            spellCheck={false}
+          />
         </Field>
       </>
     ),

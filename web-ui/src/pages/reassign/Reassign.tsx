@@ -24,10 +24,36 @@ const VIRTUAL_FROM = 40;
 
 const COLUMNS: Column<PlannedMove>[] = [
   { key: "partition", title: "Partition", width: "74px", numeric: true, cell: (move) => <b>{move.partition}</b> },
-  { key: "before", title: "Current replicas", width: "minmax(110px, 1fr)", cell: (move) => <Replicas ids={move.before} marked={move.removed} look="removed" /> },
-  { key: "after", title: "New replicas", width: "minmax(110px, 1fr)", cell: (move) => <Replicas ids={move.after} marked={move.added} look="added" /> },
-  { key: "leader", title: "Preferred leader", width: "minmax(110px, 1fr)", cell: (move) => (move.before[0] === move.after[0] ? <span className="soft">{move.after[0]} (unchanged)</span> : `${move.before[0]} → ${move.after[0]}`) },
-  { key: "bytes", title: "To copy", width: "90px", numeric: true, cell: (move) => (move.bytes === 0 ? <span className="soft">0 B</span> : bytes(move.bytes)) },
+  {
+    key: "before",
+    title: "Current replicas",
+    width: "minmax(110px, 1fr)",
+    cell: (move) => <Replicas ids={move.before} marked={move.removed} look="removed" />,
+  },
+  {
+    key: "after",
+    title: "New replicas",
+    width: "minmax(110px, 1fr)",
+    cell: (move) => <Replicas ids={move.after} marked={move.added} look="added" />,
+  },
+  {
+    key: "leader",
+    title: "Preferred leader",
+    width: "minmax(110px, 1fr)",
+    cell: (move) =>
+      move.before[0] === move.after[0] ? (
+        <span className="soft">{move.after[0]} (unchanged)</span>
+      ) : (
+        `${move.before[0]} → ${move.after[0]}`
+      ),
+  },
+  {
+    key: "bytes",
+    title: "To copy",
+    width: "90px",
+    numeric: true,
+    cell: (move) => (move.bytes === 0 ? <span className="soft">0 B</span> : bytes(move.bytes)),
+  },
 ];
 
 function Replicas({ ids, marked, look }: { ids: number[]; marked: number[]; look: "added" | "removed" }) {
@@ -72,7 +98,14 @@ function TopicChoice({ chosen }: { chosen: string | undefined }) {
       }}
     >
       <Field label="Topic">
-        <input value={text} list="topics" data-search placeholder="topic to reassign" spellCheck={false} onChange={(event) => setText(event.target.value)} />
+        <input
+          value={text}
+          list="topics"
+          data-search
+          placeholder="topic to reassign"
+          spellCheck={false}
+          onChange={(event) => setText(event.target.value)}
+        />
       </Field>
       <datalist id="topics">
         {(found.data?.items ?? []).map((topic) => (
@@ -99,14 +132,22 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
   if (nodes.data === undefined) return <Pending of={nodes} rows={8} />;
   const { brokers } = nodes.data;
   const wanted = replicas ?? topic.data.replicationFactor;
-  const usable = Object.entries(brokers).filter(([id, broker]) => broker.state === "up" && !without.includes(Number(id))).length;
+  const usable = Object.entries(brokers).filter(
+    ([id, broker]) => broker.state === "up" && !without.includes(Number(id)),
+  ).length;
   const moves = plan(topic.data.partitionsById, brokers, { replicas: wanted, without });
   return (
     <>
       <Panel title="Target">
         <div className={styles.goal}>
           <Field label="Replication factor">
-            <input type="number" min={1} max={Object.keys(brokers).length} value={wanted} onChange={(event) => setReplicas(Math.max(1, Number(event.target.value) || 1))} />
+            <input
+              type="number"
+              min={1}
+              max={Object.keys(brokers).length}
+              value={wanted}
+              onChange={(event) => setReplicas(Math.max(1, Number(event.target.value) || 1))}
+            />
           </Field>
           <fieldset className={styles.brokers}>
             <legend>Brokers</legend>
@@ -116,7 +157,11 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
                   type="checkbox"
                   disabled={broker.state !== "up"}
                   checked={broker.state === "up" && !without.includes(Number(id))}
-                  onChange={(event) => setWithout(event.target.checked ? without.filter((each) => each !== Number(id)) : [...without, Number(id)])}
+                  onChange={(event) =>
+                    setWithout(
+                      event.target.checked ? without.filter((each) => each !== Number(id)) : [...without, Number(id)],
+                    )
+                  }
                 />
                 {id}
                 <small>{broker.state === "up" ? (broker.rack ?? "") : brokerStateWords(broker.state)}</small>
@@ -127,9 +172,17 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
       </Panel>
       <Panel
         title="Plan"
-        note={moves.length === 0 ? "" : `${moves.length} of ${plural(topic.data.partitions, "partition")} will change, ${toCopy(moves)} to copy`}
+        note={
+          moves.length === 0
+            ? ""
+            : `${moves.length} of ${plural(topic.data.partitions, "partition")} will change, ${toCopy(moves)} to copy`
+        }
         actions={
-          <Button look="primary" disabled={moves.length === 0 || clusterId === undefined} onClick={() => setChosen({ topic: topic.data!, moves })}>
+          <Button
+            look="primary"
+            disabled={moves.length === 0 || clusterId === undefined}
+            onClick={() => setChosen({ topic: topic.data!, moves })}
+          >
             Apply plan
           </Button>
         }
@@ -143,31 +196,59 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
           {...(moves.length > VIRTUAL_FROM ? { height: 480 } : {})}
           empty={
             usable < wanted ? (
-              <Empty title={`Not enough brokers for ${plural(wanted, "replica")}`}>{plural(usable, "broker")} selected and up.</Empty>
+              <Empty title={`Not enough brokers for ${plural(wanted, "replica")}`}>
+                {plural(usable, "broker")} selected and up.
+              </Empty>
             ) : (
               <Empty title="No changes needed">The replicas match the target and are evenly distributed.</Empty>
             )
           }
         />
       </Panel>
-      {clusterId !== undefined && chosen !== null && <ConfirmMoves clusterId={clusterId} {...chosen} onClose={() => setChosen(null)} />}
+      {clusterId !== undefined && chosen !== null && (
+        <ConfirmMoves clusterId={clusterId} {...chosen} onClose={() => setChosen(null)} />
+      )}
     </>
   );
 }
 
-function ConfirmMoves({ clusterId, topic, moves, onClose }: { clusterId: string; topic: TopicDetail; moves: PlannedMove[]; onClose: () => void }) {
+function ConfirmMoves({
+  clusterId,
+  topic,
+  moves,
+  onClose,
+}: {
+  clusterId: string;
+  topic: TopicDetail;
+  moves: PlannedMove[];
+  onClose: () => void;
+}) {
   const mismatch = (planned: Plan<ReassignmentTarget>) => {
     // During a reassignment, the page also lists the replicas that are being removed.
-    const moved = planned.targets.find((target) => target.before?.some((id) => !topic.partitionsById[target.partition_id]?.replicas.includes(id)));
-    return recreated(topic, planned) ?? (moved === undefined ? null : `The replicas of partition ${moved.partition_id} have changed. Close this dialog, and review the new plan.`);
+    const moved = planned.targets.find((target) =>
+      target.before?.some((id) => !topic.partitionsById[target.partition_id]?.replicas.includes(id)),
+    );
+    return (
+      recreated(topic, planned) ??
+      (moved === undefined
+        ? null
+        : `The replicas of partition ${moved.partition_id} have changed. Close this dialog, and review the new plan.`)
+    );
   };
   return (
-    <Confirm<Plan<ReassignmentTarget>> title={`Reassign partitions of ${topic.name}?`} onClose={onClose} action="Start" change={reassign(clusterId, asMoves(topic.name, moves))} mismatch={mismatch}>
+    <Confirm<Plan<ReassignmentTarget>>
+      title={`Reassign partitions of ${topic.name}?`}
+      onClose={onClose}
+      action="Start"
+      change={reassign(clusterId, asMoves(topic.name, moves))}
+      mismatch={mismatch}
+    >
       {(planned) => (
         <>
           <p>
-            This changes the replicas of {plural(moves.length, "partition")} and copies {toCopy(moves)} between brokers. A partition keeps its old replicas until all new ones are in sync. You can cancel a
-            reassignment while it is in progress.
+            This changes the replicas of {plural(moves.length, "partition")} and copies {toCopy(moves)} between brokers.
+            A partition keeps its old replicas until all new ones are in sync. You can cancel a reassignment while it is
+            in progress.
           </p>
           <RejectedPartitions plan={planned} />
         </>

@@ -32,7 +32,9 @@ export function plan(partitions: Record<string, Partition>, brokers: Brokers, go
   const load = new Map(usable.map((id) => [id, 0]));
   const bump = (id: number, by: number) => load.set(id, (load.get(id) ?? 0) + by);
   const after = new Map<number, number[]>();
-  const all = Object.entries(partitions).map(([id, partition]) => ({ id: Number(id), partition })).toSorted((left, right) => left.id - right.id);
+  const all = Object.entries(partitions)
+    .map(([id, partition]) => ({ id: Number(id), partition }))
+    .toSorted((left, right) => left.id - right.id);
 
   for (const { id, partition } of all) {
     const kept = partition.replicas.filter((each) => usable.includes(each)).slice(0, goal.replicas);
@@ -42,14 +44,21 @@ export function plan(partitions: Record<string, Partition>, brokers: Brokers, go
   for (const { id } of all) {
     const replicas = after.get(id)!;
     while (replicas.length < goal.replicas) {
-      const next = best(usable.filter((each) => !replicas.includes(each)), replicas, brokers, load);
+      const next = best(
+        usable.filter((each) => !replicas.includes(each)),
+        replicas,
+        brokers,
+        load,
+      );
       replicas.push(next);
       bump(next, 1);
     }
   }
   evenOut(after, usable, brokers, load);
   spreadLeaders(after, usable.length);
-  return all.map(({ id, partition }) => moveOf(id, partition, after.get(id)!)).filter((move) => move.before.join() !== move.after.join());
+  return all
+    .map(({ id, partition }) => moveOf(id, partition, after.get(id)!))
+    .filter((move) => move.before.join() !== move.after.join());
 }
 
 /**
@@ -58,7 +67,8 @@ export function plan(partitions: Record<string, Partition>, brokers: Brokers, go
  */
 function best(candidates: number[], replicas: number[], brokers: Brokers, load: Map<number, number>): number {
   const racks = new Set(replicas.map((id) => brokers[id]?.rack));
-  const rank = (id: number) => [racks.has(brokers[id]!.rack) ? 1 : 0, load.get(id)!, brokers[id]!.replicas, id] as const;
+  const rank = (id: number) =>
+    [racks.has(brokers[id]!.rack) ? 1 : 0, load.get(id)!, brokers[id]!.replicas, id] as const;
   return candidates.toSorted((left, right) => {
     const [a, b] = [rank(left), rank(right)];
     return a[0] - b[0] || a[1] - b[1] || a[2] - b[2] || a[3] - b[3];
@@ -73,7 +83,11 @@ function evenOut(after: Map<number, number[]>, usable: number[], brokers: Broker
   for (let round = after.size * usable.length; round > 0; round -= 1) {
     const byLoad = usable.toSorted((left, right) => load.get(left)! - load.get(right)! || left - right);
     const to = byLoad[0]!;
-    const from = byLoad.toReversed().find((candidate) => load.get(candidate)! - load.get(to)! > 1 && movable(after, candidate, to, brokers) !== undefined);
+    const from = byLoad
+      .toReversed()
+      .find(
+        (candidate) => load.get(candidate)! - load.get(to)! > 1 && movable(after, candidate, to, brokers) !== undefined,
+      );
     if (from === undefined) return;
     const replicas = after.get(movable(after, from, to, brokers)!)!;
     replicas[replicas.indexOf(from)] = to;
@@ -84,7 +98,10 @@ function evenOut(after: Map<number, number[]>, usable: number[], brokers: Broker
 
 function movable(after: Map<number, number[]>, from: number, to: number, brokers: Brokers): number | undefined {
   for (const [id, replicas] of [...after].toReversed()) {
-    const isSpread = replicas.every((each) => each === from || brokers[each]?.rack == null || brokers[each]?.rack !== brokers[to]?.rack) || brokers[from]?.rack === brokers[to]?.rack;
+    const isSpread =
+      replicas.every(
+        (each) => each === from || brokers[each]?.rack == null || brokers[each]?.rack !== brokers[to]?.rack,
+      ) || brokers[from]?.rack === brokers[to]?.rack;
     if (replicas.includes(from) && !replicas.includes(to) && isSpread) return id;
   }
   return undefined;
@@ -110,7 +127,14 @@ function spreadLeaders(after: Map<number, number[]>, brokerCount: number): void 
 function moveOf(id: number, partition: Partition, after: number[]): PlannedMove {
   const added = after.filter((each) => !partition.replicas.includes(each));
   const removed = partition.replicas.filter((each) => !after.includes(each));
-  return { partition: id, before: partition.replicas, after, added, removed, bytes: added.length * (partition.sizeBytes ?? 0) };
+  return {
+    partition: id,
+    before: partition.replicas,
+    after,
+    added,
+    removed,
+    bytes: added.length * (partition.sizeBytes ?? 0),
+  };
 }
 
 export function asMoves(topic: string, planned: PlannedMove[]): Move[] {

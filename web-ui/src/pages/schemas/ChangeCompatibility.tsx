@@ -24,7 +24,14 @@ export function ChangeCompatibility({ subject, onClose }: { subject: Subject; on
       command={taffrail("schema config", [subject.name, choice])}
       onDone={() => void cache.invalidateQueries({ queryKey: SCHEMAS_KEY })}
     >
-      <Field label="Compatibility" hint={choice === "default" ? "The subject uses the registry's default compatibility level." : `With ${choice}, ${levelWords(choice)}. Existing versions are not affected.`}>
+      <Field
+        label="Compatibility"
+        hint={
+          choice === "default"
+            ? "The subject uses the registry's default compatibility level."
+            : `With ${choice}, ${levelWords(choice)}. Existing versions are not affected.`
+        }
+      >
         <Select label="Compatibility" value={choice} options={options} onChange={setChoice} />
       </Field>
     </Confirm>

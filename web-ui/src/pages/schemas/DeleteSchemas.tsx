@@ -7,7 +7,15 @@ import { Field, Select } from "../../design/Controls";
 import { taffrail } from "../../format/shell";
 
 /** Deletes versions. Soft-deleted versions can be deleted permanently, which affects the records that use them. */
-export function DeleteSchemas({ name, versions, onClose }: { name: string; versions: SchemaVersion[]; onClose: () => void }) {
+export function DeleteSchemas({
+  name,
+  versions,
+  onClose,
+}: {
+  name: string;
+  versions: SchemaVersion[];
+  onClose: () => void;
+}) {
   const cache = useQueryClient();
   const navigate = useNavigate();
   const present = versions.filter((version) => version.deleted !== true);
@@ -18,7 +26,11 @@ export function DeleteSchemas({ name, versions, onClose }: { name: string; versi
   const chosen = offered.filter((each) => version === null || each.version === version);
   const ids = chosen.map((each) => each.id);
   const isAll = version === null || offered.length === 1;
-  const listOf = (all: { version?: unknown; id?: unknown }[]) => all.map((each) => `${String(each.version)}:${String(each.id)}`).toSorted().join();
+  const listOf = (all: { version?: unknown; id?: unknown }[]) =>
+    all
+      .map((each) => `${String(each.version)}:${String(each.id)}`)
+      .toSorted()
+      .join();
   return (
     <Confirm
       title={isPermanent ? `Delete ${name} permanently?` : `Delete ${name}?`}
@@ -26,7 +38,11 @@ export function DeleteSchemas({ name, versions, onClose }: { name: string; versi
       isDanger
       action={isPermanent ? "Delete permanently" : "Delete"}
       change={deleteSchemas(name, version, isPermanent)}
-      mismatch={(plan) => (listOf(plan.targets) === listOf(chosen) ? null : `The versions of ${name} have changed. Reload the page to see them.`)}
+      mismatch={(plan) =>
+        listOf(plan.targets) === listOf(chosen)
+          ? null
+          : `The versions of ${name} have changed. Reload the page to see them.`
+      }
       command={taffrail("schema delete", [name], { "--version": version, "--permanent": isPermanent })}
       onDone={() => {
         const refresh = () => cache.invalidateQueries({ queryKey: SCHEMAS_KEY });
@@ -37,7 +53,15 @@ export function DeleteSchemas({ name, versions, onClose }: { name: string; versi
     >
       {offered.length > 1 && (
         <Field label="Delete">
-          <Select label="Delete" value={choice} options={[{ value: "", name: "all versions" }, ...offered.map((each) => ({ value: String(each.version), name: `version ${each.version}` }))]} onChange={setChoice} />
+          <Select
+            label="Delete"
+            value={choice}
+            options={[
+              { value: "", name: "all versions" },
+              ...offered.map((each) => ({ value: String(each.version), name: `version ${each.version}` })),
+            ]}
+            onChange={setChoice}
+          />
         </Field>
       )}
       <p>

@@ -21,9 +21,13 @@ export function Differences({ before, after }: { before: Side; after: Side }) {
   if (isSame) return <p className="soft">No differences.</p>;
   return (
     <div>
-      {!isComplete && <p className="soft">The fields could not be compared completely. See the line-by-line comparison.</p>}
+      {!isComplete && (
+        <p className="soft">The fields could not be compared completely. See the line-by-line comparison.</p>
+      )}
       {found.length === 0 ? (
-        isComplete && <p className="soft">No field changes were found. See the line-by-line comparison for other differences.</p>
+        isComplete && (
+          <p className="soft">No field changes were found. See the line-by-line comparison for other differences.</p>
+        )
       ) : (
         <ul className={styles.differences} aria-label="Changed fields">
           {found.map((each) => (

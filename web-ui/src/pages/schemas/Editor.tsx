@@ -1,7 +1,19 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
-import { type Draft, type Language, LANGUAGE_NAMES, LANGUAGES, languageOf, objectionsTo, readSuggestion, register, SCHEMAS_KEY, type SchemaVersion, type Subject } from "../../api/schemas";
+import {
+  type Draft,
+  type Language,
+  LANGUAGE_NAMES,
+  LANGUAGES,
+  languageOf,
+  objectionsTo,
+  readSuggestion,
+  register,
+  SCHEMAS_KEY,
+  type SchemaVersion,
+  type Subject,
+} from "../../api/schemas";
 import { useSettled } from "../../app/useSettled";
 import { Confirm } from "../../design/Confirm";
 import { Button, Field, Select } from "../../design/Controls";
@@ -38,7 +50,13 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
   const [isInferring, setInferring] = useState(infers);
   const [isConfirming, setConfirming] = useState(false);
 
-  const suggestion = useQuery({ queryKey: ["suggestion", topic], queryFn: ({ signal }) => readSuggestion(topic!, signal), enabled: isInferring && topic !== null, retry: false, gcTime: 0 });
+  const suggestion = useQuery({
+    queryKey: ["suggestion", topic],
+    queryFn: ({ signal }) => readSuggestion(topic!, signal),
+    enabled: isInferring && topic !== null,
+    retry: false,
+    gcTime: 0,
+  });
   useEffect(() => {
     if (suggestion.data === undefined) return;
     setLanguage(suggestion.data.schemaType);
@@ -56,8 +74,18 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
     retry: false,
     gcTime: 0,
   });
-  const isKnown = latest !== undefined && language === languageOf(latest) && lines.trim() === writeReferences(latest.references ?? []) && text.trim() === readable(language, latest.schema).trim();
-  const isAccepted = subject.mode === WRITABLE && !isKnown && isSettled && references !== null && text.trim() !== "" && check.data?.length === 0;
+  const isKnown =
+    latest !== undefined &&
+    language === languageOf(latest) &&
+    lines.trim() === writeReferences(latest.references ?? []) &&
+    text.trim() === readable(language, latest.schema).trim();
+  const isAccepted =
+    subject.mode === WRITABLE &&
+    !isKnown &&
+    isSettled &&
+    references !== null &&
+    text.trim() !== "" &&
+    check.data?.length === 0;
 
   const open = async (file: File | undefined) => {
     if (file === undefined) return;
@@ -73,7 +101,10 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
         title={latest === undefined ? "New schema" : "New version"}
         actions={
           topic !== null && (
-            <Button disabled={suggestion.isFetching} onClick={() => (isInferring ? void suggestion.refetch() : setInferring(true))}>
+            <Button
+              disabled={suggestion.isFetching}
+              onClick={() => (isInferring ? void suggestion.refetch() : setInferring(true))}
+            >
               {suggestion.isFetching ? "Reading records …" : "Infer from records"}
             </Button>
           )
@@ -84,7 +115,8 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           {suggestion.data !== undefined && (
             <div role="status">
               <p>
-                This schema was inferred from the newest {plural(suggestion.data.records, "JSON record")} in {suggestion.data.topic}. Edit it as needed.
+                This schema was inferred from the newest {plural(suggestion.data.records, "JSON record")} in{" "}
+                {suggestion.data.topic}. Edit it as needed.
               </p>
               {suggestion.data.notes.length > 0 && (
                 <ul className={styles.reasons} aria-label="Inference notes">
@@ -97,17 +129,47 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           )}
           <div className={styles.pair}>
             <Field label="Type">
-              <Select label="Type" value={language} options={LANGUAGES.map((each) => ({ value: each, name: LANGUAGE_NAMES[each] }))} onChange={setLanguage} />
+              <Select
+                label="Type"
+                value={language}
+                options={LANGUAGES.map((each) => ({ value: each, name: LANGUAGE_NAMES[each] }))}
+                onChange={setLanguage}
+              />
             </Field>
             <Field label="From a file">
-              <input type="file" accept=".avsc,.json,.proto" className={styles.file} onChange={(event) => void open(event.target.files?.[0])} />
+              <input
+                type="file"
+                accept=".avsc,.json,.proto"
+                className={styles.file}
+                onChange={(event) => void open(event.target.files?.[0])}
+              />
             </Field>
           </div>
           <Field label="Schema">
-            <textarea aria-label="Schema" rows={ROWS} value={text} onChange={(event) => setText(event.target.value)} spellCheck={false} placeholder='{"type": "record", "name": "Order", "fields": [{"name": "id", "type": "long"}]}' />
+            <textarea
+              aria-label="Schema"
+              rows={ROWS}
+              value={text}
+              onChange={(event) => setText(event.target.value)}
+              spellCheck={false}
+              placeholder='{"type": "record", "name": "Order", "fields": [{"name": "id", "type": "long"}]}'
+            />
           </Field>
-          <Field label="References" hint={references === null ? "Use the format NAME=SUBJECT:VERSION" : "Registered schemas that this schema references, one per line"}>
-            <textarea rows={Math.max(1, lines.split("\n").length)} value={lines} placeholder="io.example.Address=address-value:1" onChange={(event) => setLines(event.target.value)} spellCheck={false} />
+          <Field
+            label="References"
+            hint={
+              references === null
+                ? "Use the format NAME=SUBJECT:VERSION"
+                : "Registered schemas that this schema references, one per line"
+            }
+          >
+            <textarea
+              rows={Math.max(1, lines.split("\n").length)}
+              value={lines}
+              placeholder="io.example.Address=address-value:1"
+              onChange={(event) => setLines(event.target.value)}
+              spellCheck={false}
+            />
           </Field>
         </div>
       </Panel>
@@ -120,7 +182,14 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
             </Button>
           }
         >
-          <Verdict subject={subject} known={isKnown ? latest.version : null} isEmpty={text.trim() === ""} isPending={!isSettled || check.isFetching} error={check.error} objections={check.data} />
+          <Verdict
+            subject={subject}
+            known={isKnown ? latest.version : null}
+            isEmpty={text.trim() === ""}
+            isPending={!isSettled || check.isFetching}
+            error={check.error}
+            objections={check.data}
+          />
         </Panel>
         {latest !== undefined && text.trim() !== "" && (
           <Panel title={`Changes since version ${latest.version}`}>
@@ -140,7 +209,11 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
             void navigate({ to: "/schemas/$subject", params: { subject: subject.name } });
           }}
         >
-          <p>{latest === undefined ? "The schema becomes the first version of the subject." : `The schema becomes the next version. Version ${latest.version} remains available.`}</p>
+          <p>
+            {latest === undefined
+              ? "The schema becomes the first version of the subject."
+              : `The schema becomes the next version. Version ${latest.version} remains available.`}
+          </p>
         </Confirm>
       )}
     </div>

@@ -13,7 +13,11 @@ export function NameSubject({ onClose }: { onClose: () => void }) {
   const navigate = useNavigate();
   const list = useId();
   const subject = name.trim();
-  const topics = useLive<Paged<Topic>>("topics", { q: subject.replace(/-(value|key)$/, ""), limit: OFFERED, offset: 0 });
+  const topics = useLive<Paged<Topic>>("topics", {
+    q: subject.replace(/-(value|key)$/, ""),
+    limit: OFFERED,
+    offset: 0,
+  });
   const goOn = () => void navigate({ to: "/schemas/$subject", params: { subject }, search: { edit: true } });
   return (
     <Dialog
@@ -29,8 +33,19 @@ export function NameSubject({ onClose }: { onClose: () => void }) {
         </>
       }
     >
-      <Field label="Subject" hint="TOPIC-value for the values of a topic, TOPIC-key for its keys, or the name of a type that other schemas reference">
-        <input list={list} value={name} placeholder="orders-value" onChange={(event) => setName(event.target.value)} onKeyDown={(event) => event.key === "Enter" && subject !== "" && goOn()} spellCheck={false} autoComplete="off" />
+      <Field
+        label="Subject"
+        hint="TOPIC-value for the values of a topic, TOPIC-key for its keys, or the name of a type that other schemas reference"
+      >
+        <input
+          list={list}
+          value={name}
+          placeholder="orders-value"
+          onChange={(event) => setName(event.target.value)}
+          onKeyDown={(event) => event.key === "Enter" && subject !== "" && goOn()}
+          spellCheck={false}
+          autoComplete="off"
+        />
         <datalist id={list}>
           {(topics.data?.items ?? []).map((topic) => (
             <option key={topic.name}>{`${topic.name}-value`}</option>

@@ -20,10 +20,30 @@ const PRESENCE: Record<Language, { title: string; hint: string }> = {
 };
 
 const columnsOf = (language: Language): Column<Field>[] => [
-  { key: "path", title: "Field", width: "minmax(180px, 1.4fr)", cell: (field) => (field.path === "" ? <span className="soft">(root)</span> : <b className="mono">{field.path}</b>) },
-  { key: "type", title: "Type", width: "minmax(170px, 1.6fr)", cell: (field) => <span title={field.type}>{field.type}</span> },
-  { key: "presence", ...PRESENCE[language], width: "minmax(120px, 1fr)", cell: (field) => <span className="soft">{field.presence}</span> },
-  { key: "doc", title: "Documentation", width: "minmax(140px, 1.6fr)", cell: (field) => <span title={field.doc}>{field.doc}</span> },
+  {
+    key: "path",
+    title: "Field",
+    width: "minmax(180px, 1.4fr)",
+    cell: (field) => (field.path === "" ? <span className="soft">(root)</span> : <b className="mono">{field.path}</b>),
+  },
+  {
+    key: "type",
+    title: "Type",
+    width: "minmax(170px, 1.6fr)",
+    cell: (field) => <span title={field.type}>{field.type}</span>,
+  },
+  {
+    key: "presence",
+    ...PRESENCE[language],
+    width: "minmax(120px, 1fr)",
+    cell: (field) => <span className="soft">{field.presence}</span>,
+  },
+  {
+    key: "doc",
+    title: "Documentation",
+    width: "minmax(140px, 1.6fr)",
+    cell: (field) => <span title={field.doc}>{field.doc}</span>,
+  },
 ];
 
 /** One version: its fields as a table, or its text. */
@@ -44,9 +64,16 @@ export function SchemaView({ version, title }: { version: SchemaVersion; title: 
         </>
       }
     >
-      {view === "Fields" && (fields?.length ?? 0) >= FIELDS_MAX && <Notice>Only the first {grouped(FIELDS_MAX)} fields are listed. Select Text for the whole schema.</Notice>}
+      {view === "Fields" && (fields?.length ?? 0) >= FIELDS_MAX && (
+        <Notice>Only the first {grouped(FIELDS_MAX)} fields are listed. Select Text for the whole schema.</Notice>
+      )}
       {view === "Fields" && fields !== null ? (
-        <Table label={`Fields of version ${version.version}`} columns={columnsOf(language)} count={fields.length} rowAt={(index) => fields[index]} />
+        <Table
+          label={`Fields of version ${version.version}`}
+          columns={columnsOf(language)}
+          count={fields.length}
+          rowAt={(index) => fields[index]}
+        />
       ) : (
         <pre className={styles.text} aria-label={`Text of version ${version.version}`} tabIndex={0}>
           {text}

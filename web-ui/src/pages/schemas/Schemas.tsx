@@ -31,14 +31,32 @@ const COLUMNS: Column<SubjectRow>[] = [
     ),
   },
   { key: "type", title: "Type", width: "110px", cell: (row) => LANGUAGE_NAMES[row.schemaType] },
-  { key: "version", title: "Version", hint: "latest version", width: "76px", numeric: true, cell: (row) => row.version },
-  { key: "id", title: "ID", hint: "schema ID of the latest version, as stored in records", width: "70px", numeric: true, cell: (row) => <span className="soft">{row.id}</span> },
+  {
+    key: "version",
+    title: "Version",
+    hint: "latest version",
+    width: "76px",
+    numeric: true,
+    cell: (row) => row.version,
+  },
+  {
+    key: "id",
+    title: "ID",
+    hint: "schema ID of the latest version, as stored in records",
+    width: "70px",
+    numeric: true,
+    cell: (row) => <span className="soft">{row.id}</span>,
+  },
   {
     key: "compatibility",
     title: "Compatibility",
     hint: "compatibility level for new versions",
     width: "190px",
-    cell: (row) => <span title={levelWords(row.compatibility)}>{row.hasOwnCompatibility ? row.compatibility : <span className="soft">{row.compatibility}</span>}</span>,
+    cell: (row) => (
+      <span title={levelWords(row.compatibility)}>
+        {row.hasOwnCompatibility ? row.compatibility : <span className="soft">{row.compatibility}</span>}
+      </span>
+    ),
   },
   {
     key: "topic",
@@ -64,7 +82,11 @@ export function Schemas() {
   const { q = "", deleted } = route.useSearch();
   const navigate = route.useNavigate();
   const [isNaming, setNaming] = useState(false);
-  const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "list", deleted === true], queryFn: ({ signal }) => readSubjects(deleted === true, signal), refetchInterval: REFRESH_MS });
+  const subjects = useQuery({
+    queryKey: [...SCHEMAS_KEY, "list", deleted === true],
+    queryFn: ({ signal }) => readSubjects(deleted === true, signal),
+    refetchInterval: REFRESH_MS,
+  });
   const problem = failureOf(subjects);
   const found = (subjects.data ?? []).filter((row) => row.subject.toLowerCase().includes(q.trim().toLowerCase()));
 
@@ -75,17 +97,31 @@ export function Schemas() {
         actions={
           <>
             <label className={styles.check}>
-              <input type="checkbox" checked={deleted === true} onChange={(event) => void navigate({ search: (old) => ({ ...old, deleted: event.target.checked || undefined }), replace: true })} />
+              <input
+                type="checkbox"
+                checked={deleted === true}
+                onChange={(event) =>
+                  void navigate({
+                    search: (old) => ({ ...old, deleted: event.target.checked || undefined }),
+                    replace: true,
+                  })
+                }
+              />
               deleted
             </label>
-            <Search value={q} placeholder="Search subjects" onChange={(text) => void navigate({ search: (old) => ({ ...old, q: text || undefined }), replace: true })} />
+            <Search
+              value={q}
+              placeholder="Search subjects"
+              onChange={(text) => void navigate({ search: (old) => ({ ...old, q: text || undefined }), replace: true })}
+            />
             <Button look="primary" onClick={() => setNaming(true)}>
               Register a schema
             </Button>
           </>
         }
       >
-        {subjects.data !== undefined && (q === "" ? plural(found.length, "subject") : `${plural(found.length, "subject")} matching “${q}”`)}
+        {subjects.data !== undefined &&
+          (q === "" ? plural(found.length, "subject") : `${plural(found.length, "subject")} matching “${q}”`)}
       </PageHead>
       {problem !== null && <ProblemNote problem={problem} />}
       {subjects.data === undefined && problem === null && <Loading rows={12} />}

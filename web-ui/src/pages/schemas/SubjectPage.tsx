@@ -27,7 +27,10 @@ export function SubjectPage() {
   const { subject: name } = route.useParams();
   const { edit, infer } = route.useSearch();
   const place = placeOf(name);
-  const subject = useQuery({ queryKey: [...SCHEMAS_KEY, "subject", name], queryFn: ({ signal }) => readSubject(name, signal) });
+  const subject = useQuery({
+    queryKey: [...SCHEMAS_KEY, "subject", name],
+    queryFn: ({ signal }) => readSubject(name, signal),
+  });
   const topic = useLive<TopicDetail>("topic", { name: place?.topic ?? "" }, { enabled: place !== null });
   const [dialog, setDialog] = useState<"compatibility" | "delete" | null>(null);
 
@@ -63,7 +66,11 @@ export function SubjectPage() {
           </>
         }
       >
-        {versions.length === 0 ? <span>Not registered yet</span> : <Tag>{LANGUAGE_NAMES[languageOf(versions.at(-1)!)]}</Tag>}
+        {versions.length === 0 ? (
+          <span>Not registered yet</span>
+        ) : (
+          <Tag>{LANGUAGE_NAMES[languageOf(versions.at(-1)!)]}</Tag>
+        )}
         {versions.length > 0 && latest === undefined && <Tag tone="warn">deleted</Tag>}
         {place !== null && (
           <span className="soft">
@@ -80,7 +87,14 @@ export function SubjectPage() {
         <span title={levelWords(compatibility)}>compatibility {compatibility}</span>
       </PageHead>
       {isEdited ? (
-        <Editor key={name} subject={subject.data} latest={latest} topic={place?.part === "values" && topic.data !== undefined ? place.topic : null} infers={infer === true} mayRegister={may("WRITE")} />
+        <Editor
+          key={name}
+          subject={subject.data}
+          latest={latest}
+          topic={place?.part === "values" && topic.data !== undefined ? place.topic : null}
+          infers={infer === true}
+          mayRegister={may("WRITE")}
+        />
       ) : (
         <Versions name={name} versions={versions} topic={topic.data} />
       )}
@@ -92,23 +106,45 @@ export function SubjectPage() {
 
 const nameOf = (version: SchemaVersion) => `Version ${version.version}${version.deleted === true ? " (deleted)" : ""}`;
 
-function Versions({ name, versions, topic }: { name: string; versions: SchemaVersion[]; topic: TopicDetail | undefined }) {
+function Versions({
+  name,
+  versions,
+  topic,
+}: {
+  name: string;
+  versions: SchemaVersion[];
+  topic: TopicDetail | undefined;
+}) {
   const { version: chosen, against } = route.useSearch();
   const navigate = route.useNavigate();
   const nowMs = useNow(TICK_MS);
   const newest = versions.findLast((version) => version.deleted !== true) ?? versions.at(-1)!;
   const shown = versions.find((version) => version.version === chosen) ?? newest;
   const others = versions.filter((version) => version !== shown);
-  const before = others.find((version) => version.version === against) ?? others.findLast((version) => version.version < shown.version) ?? others[0];
-  const options = (of: SchemaVersion[]) => of.toReversed().map((version) => ({ value: String(version.version), name: nameOf(version) }));
-  const go = (search: { version?: number; against?: number }) => void navigate({ search: (old) => ({ ...old, ...search }), replace: true });
+  const before =
+    others.find((version) => version.version === against) ??
+    others.findLast((version) => version.version < shown.version) ??
+    others[0];
+  const options = (of: SchemaVersion[]) =>
+    of.toReversed().map((version) => ({ value: String(version.version), name: nameOf(version) }));
+  const go = (search: { version?: number; against?: number }) =>
+    void navigate({ search: (old) => ({ ...old, ...search }), replace: true });
   const side = (version: SchemaVersion) => ({ language: languageOf(version), text: version.schema });
 
   return (
     <div className={styles.stack}>
       <Facts>
         <Fact name="Version">
-          {versions.length === 1 ? shown.version : <Select label="Version" value={String(shown.version)} options={options(versions)} onChange={(version) => go({ version: Number(version) })} />}
+          {versions.length === 1 ? (
+            shown.version
+          ) : (
+            <Select
+              label="Version"
+              value={String(shown.version)}
+              options={options(versions)}
+              onChange={(version) => go({ version: Number(version) })}
+            />
+          )}
         </Fact>
         <Fact name="Versions">{versions.filter((version) => version.deleted !== true).length}</Fact>
         {shown.ts !== undefined && (
@@ -124,7 +160,12 @@ function Versions({ name, versions, topic }: { name: string; versions: SchemaVer
           actions={
             <span className={styles.choices}>
               <span className="soft">from</span>
-              <Select label="Compared with" value={String(before.version)} options={options(others)} onChange={(version) => go({ against: Number(version) })} />
+              <Select
+                label="Compared with"
+                value={String(before.version)}
+                options={options(others)}
+                onChange={(version) => go({ against: Number(version) })}
+              />
               <span className="soft">to version {shown.version}</span>
             </span>
           }

@@ -7,8 +7,19 @@ import { Failure } from "../../design/Pending";
 import styles from "./Schemas.module.css";
 
 /** The users of a version: schemas that refer to it, and the consumer groups of its topic. */
-export function Users({ subject, version, topic }: { subject: string; version: SchemaVersion; topic: TopicDetail | undefined }) {
-  const users = useQuery({ queryKey: [...SCHEMAS_KEY, "users", subject, version.version], queryFn: ({ signal }) => readUsers(subject, version.version, signal) });
+export function Users({
+  subject,
+  version,
+  topic,
+}: {
+  subject: string;
+  version: SchemaVersion;
+  topic: TopicDetail | undefined;
+}) {
+  const users = useQuery({
+    queryKey: [...SCHEMAS_KEY, "users", subject, version.version],
+    queryFn: ({ signal }) => readUsers(subject, version.version, signal),
+  });
   const groups = Object.keys(topic?.groups ?? {}).toSorted();
   const references = version.references ?? [];
   return (
@@ -18,7 +29,12 @@ export function Users({ subject, version, topic }: { subject: string; version: S
         {users.data?.length === 0 && "none"}
         <Failure of={users} />
         {users.data?.map((user) => (
-          <Link key={`${user.subject} ${user.version}`} to="/schemas/$subject" params={{ subject: user.subject }} search={{ version: user.version }}>
+          <Link
+            key={`${user.subject} ${user.version}`}
+            to="/schemas/$subject"
+            params={{ subject: user.subject }}
+            search={{ version: user.version }}
+          >
             {user.subject} version {user.version}
           </Link>
         ))}
@@ -38,7 +54,12 @@ export function Users({ subject, version, topic }: { subject: string; version: S
         <div className={styles.users}>
           <span className="soft">References:</span>
           {references.map((reference) => (
-            <Link key={reference.name} to="/schemas/$subject" params={{ subject: reference.subject }} search={{ version: reference.version }}>
+            <Link
+              key={reference.name}
+              to="/schemas/$subject"
+              params={{ subject: reference.subject }}
+              search={{ version: reference.version }}
+            >
               {reference.subject} version {reference.version}
             </Link>
           ))}

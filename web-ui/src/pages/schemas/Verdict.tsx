@@ -25,13 +25,16 @@ const FOR_PROGRAMS = /^(oldSchemaVersion|oldSchema|compatibility): /;
 /** Shows whether a draft could be registered, and if not, why. */
 export function Verdict({ subject, known, isEmpty, isPending, error, objections }: VerdictProps) {
   const rule = `Compatibility ${subject.compatibility}: ${levelWords(subject.compatibility)}.`;
-  if (subject.mode !== WRITABLE) return <Status signal="warn">Schemas cannot be registered: the subject's mode is {subject.mode}</Status>;
+  if (subject.mode !== WRITABLE)
+    return <Status signal="warn">Schemas cannot be registered: the subject's mode is {subject.mode}</Status>;
   if (isEmpty) return <p className="soft">Enter a schema, or open a file. The schema is validated as you type.</p>;
   if (known !== null) return <p className="soft">This is version {known}. Your changes are validated as you type.</p>;
   if (error !== null && !isPending) {
     return (
       <div className={styles.verdict} role="status">
-        <Status signal="bad">{problemFrom(error).status !== INVALID ? "The schema could not be checked" : "This is not a valid schema"}</Status>
+        <Status signal="bad">
+          {problemFrom(error).status !== INVALID ? "The schema could not be checked" : "This is not a valid schema"}
+        </Status>
         <p>{problemFrom(error).detail}</p>
       </div>
     );

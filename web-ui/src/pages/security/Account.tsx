@@ -17,16 +17,44 @@ function ChangePassword({ onClose }: { onClose: () => void }) {
   const [repeated, setRepeated] = useState("");
   const isComplete = current !== "" && password !== "" && repeated === password;
   return (
-    <Confirm title="Change your password" onClose={onClose} action="Change password" change={isComplete ? changeOwnPassword(CLUSTER, current, password) : null} isSecret onDone={() => location.reload()}>
-      <p>This ends your sessions and revokes the API keys that you created with the current password. If you use single sign-on, change your password at the identity provider instead.</p>
+    <Confirm
+      title="Change your password"
+      onClose={onClose}
+      action="Change password"
+      change={isComplete ? changeOwnPassword(CLUSTER, current, password) : null}
+      isSecret
+      onDone={() => location.reload()}
+    >
+      <p>
+        This ends your sessions and revokes the API keys that you created with the current password. If you use single
+        sign-on, change your password at the identity provider instead.
+      </p>
       <Field label="Current password">
-        <input type="password" value={current} onChange={(event) => setCurrent(event.target.value)} autoComplete="current-password" />
+        <input
+          type="password"
+          value={current}
+          onChange={(event) => setCurrent(event.target.value)}
+          autoComplete="current-password"
+        />
       </Field>
       <Field label="New password">
-        <input type="password" value={password} onChange={(event) => setPassword(event.target.value)} autoComplete="new-password" />
+        <input
+          type="password"
+          value={password}
+          onChange={(event) => setPassword(event.target.value)}
+          autoComplete="new-password"
+        />
       </Field>
-      <Field label="Repeat the new password" hint={repeated === "" || repeated === password ? undefined : "The passwords do not match"}>
-        <input type="password" value={repeated} onChange={(event) => setRepeated(event.target.value)} autoComplete="new-password" />
+      <Field
+        label="Repeat the new password"
+        hint={repeated === "" || repeated === password ? undefined : "The passwords do not match"}
+      >
+        <input
+          type="password"
+          value={repeated}
+          onChange={(event) => setRepeated(event.target.value)}
+          autoComplete="new-password"
+        />
       </Field>
     </Confirm>
   );
@@ -40,7 +68,11 @@ function OwnAccount({ user }: { user: string }) {
       <PageHead title="Account" actions={<Button onClick={() => setChanging(true)}>Change password</Button>}>
         Signed in as {user}
       </PageHead>
-      {keys.data === undefined || failureOf(keys) !== null ? <Pending of={keys} rows={3} /> : <ApiKeys user={user} keys={keys.data} clusterId={CLUSTER} mayChange onChanged={() => void keys.refetch()} />}
+      {keys.data === undefined || failureOf(keys) !== null ? (
+        <Pending of={keys} rows={3} />
+      ) : (
+        <ApiKeys user={user} keys={keys.data} clusterId={CLUSTER} mayChange onChanged={() => void keys.refetch()} />
+      )}
       {isChanging && <ChangePassword onClose={() => setChanging(false)} />}
     </>
   );

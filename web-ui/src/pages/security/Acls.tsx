@@ -17,24 +17,50 @@ export interface Editable {
 const permissionOf = (acl: Acl) => (acl.permission === "DENY" ? "Deny" : "Allow");
 
 const COLUMNS: Column<Acl>[] = [
-  { key: "permission", title: "Permission", width: "92px", cell: (acl) => <Tag tone={acl.permission === "DENY" ? "bad" : "ok"}>{permissionOf(acl)}</Tag> },
+  {
+    key: "permission",
+    title: "Permission",
+    width: "92px",
+    cell: (acl) => <Tag tone={acl.permission === "DENY" ? "bad" : "ok"}>{permissionOf(acl)}</Tag>,
+  },
   { key: "operation", title: "Operation", width: "150px", cell: (acl) => acl.operation },
   { key: "resource", title: "Resource", width: "minmax(200px, 1.6fr)", cell: resourceWords },
-  { key: "host", title: "Host", width: "120px", cell: (acl) => (acl.host === "*" ? <span className="soft">any</span> : acl.host) },
+  {
+    key: "host",
+    title: "Host",
+    width: "120px",
+    cell: (acl) => (acl.host === "*" ? <span className="soft">any</span> : acl.host),
+  },
 ];
-const WITH_PRINCIPAL: Column<Acl>[] = [{ key: "principal", title: "Principal", width: "minmax(150px, 1fr)", cell: (acl) => <b>{acl.principal}</b> }, ...COLUMNS];
+const WITH_PRINCIPAL: Column<Acl>[] = [
+  { key: "principal", title: "Principal", width: "minmax(150px, 1fr)", cell: (acl) => <b>{acl.principal}</b> },
+  ...COLUMNS,
+];
 
 /** A longer list scrolls within its panel. */
 const ROWS_MAX = 12;
 const HEIGHT_PX = 420;
 
 /** The ACLs of one user or group. */
-export function AclTable({ owner, acls, empty, clusterId, mayChange, onChanged }: Editable & { owner: string; acls: Acl[]; empty: ReactNode }) {
+export function AclTable({
+  owner,
+  acls,
+  empty,
+  clusterId,
+  mayChange,
+  onChanged,
+}: Editable & { owner: string; acls: Acl[]; empty: ReactNode }) {
   const [removed, setRemoved] = useState<Acl | null>(null);
   const removal = removalColumn<Acl>("Remove", setRemoved, (acl) => `Remove: ${acl.operation} ${resourceWords(acl)}`);
   return (
     <>
-      <Table label={`ACLs of ${owner}`} columns={mayChange ? [...COLUMNS, removal] : COLUMNS} count={acls.length} rowAt={(index) => acls[index]} empty={empty} />
+      <Table
+        label={`ACLs of ${owner}`}
+        columns={mayChange ? [...COLUMNS, removal] : COLUMNS}
+        count={acls.length}
+        rowAt={(index) => acls[index]}
+        empty={empty}
+      />
       {removed !== null && (
         <ConfirmRemoval
           title="Remove this ACL?"
@@ -50,7 +76,15 @@ export function AclTable({ owner, acls, empty, clusterId, mayChange, onChanged }
 }
 
 /** The ACLs of all principals. Selecting one opens its user or group. */
-export function AclList({ acls, query, onQuery, onSelect, clusterId, mayChange, onChanged }: Editable & { acls: Acl[]; query: string; onQuery: (query: string) => void; onSelect: (acl: Acl) => void }) {
+export function AclList({
+  acls,
+  query,
+  onQuery,
+  onSelect,
+  clusterId,
+  mayChange,
+  onChanged,
+}: Editable & { acls: Acl[]; query: string; onQuery: (query: string) => void; onSelect: (acl: Acl) => void }) {
   const [isAdding, setAdding] = useState(false);
   const shown = matching(acls, query).toSorted((left, right) => left.principal.localeCompare(right.principal));
   return (

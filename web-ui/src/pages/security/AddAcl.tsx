@@ -10,12 +10,25 @@ import styles from "./Security.module.css";
 
 const PERMISSIONS = ["ALLOW", "DENY"] as const;
 const PATTERNS = ["LITERAL", "PREFIXED"] as const;
-const CHOICES: { value: Preset | "none"; name: string }[] = [{ value: "none", name: "None (one ACL)" }, ...Object.entries(PRESETS).map(([value, { name }]) => ({ value: value as Preset, name }))];
+const CHOICES: { value: Preset | "none"; name: string }[] = [
+  { value: "none", name: "None (one ACL)" },
+  ...Object.entries(PRESETS).map(([value, { name }]) => ({ value: value as Preset, name })),
+];
 
 /**
  * @param principal the principal of the ACLs; if omitted, the dialog has a field for it
  */
-export function AddAcl({ clusterId, principal: given, onClose, onDone }: { clusterId: string; principal?: string; onClose: () => void; onDone: () => void }) {
+export function AddAcl({
+  clusterId,
+  principal: given,
+  onClose,
+  onDone,
+}: {
+  clusterId: string;
+  principal?: string;
+  onClose: () => void;
+  onDone: () => void;
+}) {
   const [principal, setPrincipal] = useState(given ?? "User:");
   const [preset, setPreset] = useState<Preset | "none">("none");
   const [names, setNames] = useState<Names>({});
@@ -25,8 +38,23 @@ export function AddAcl({ clusterId, principal: given, onClose, onDone }: { clust
   const [host, setHost] = useState("*");
   const isSingle = preset === "none";
   const hasPattern = isSingle ? wanted.type !== "CLUSTER" : preset !== "operator";
-  const single: Grant[] = wanted.name === "" ? [] : [{ resource_type: wanted.type, resource_name: wanted.name, pattern_type: hasPattern ? pattern : "LITERAL", operation: wanted.operation }];
-  const acls = (isSingle ? single : grantsOf(preset, names, pattern)).map((grant): Acl => ({ ...grant, principal, host, permission: isSingle ? permission : "ALLOW" }));
+  const single: Grant[] =
+    wanted.name === ""
+      ? []
+      : [
+          {
+            resource_type: wanted.type,
+            resource_name: wanted.name,
+            pattern_type: hasPattern ? pattern : "LITERAL",
+            operation: wanted.operation,
+          },
+        ];
+  const acls = (isSingle ? single : grantsOf(preset, names, pattern)).map((grant): Acl => ({
+    ...grant,
+    principal,
+    host,
+    permission: isSingle ? permission : "ALLOW",
+  }));
   const isComplete = acls.length > 0 && host !== "" && /^.+:.+/.test(principal);
   return (
     <Confirm
@@ -37,22 +65,54 @@ export function AddAcl({ clusterId, principal: given, onClose, onDone }: { clust
       onDone={onDone}
     >
       <div className={styles.form}>
-        {given === undefined && <NameField label="Principal" hint="User:NAME, Group:NAME, or User:* for all users" value={principal} onChange={setPrincipal} />}
+        {given === undefined && (
+          <NameField
+            label="Principal"
+            hint="User:NAME, Group:NAME, or User:* for all users"
+            value={principal}
+            onChange={setPrincipal}
+          />
+        )}
         <Field label="Preset">
           <Select label="Preset" value={preset} options={CHOICES} onChange={setPreset} />
         </Field>
         {isSingle ? (
           <>
-            <Segmented label="Permission" value={permission} options={PERMISSIONS} names={{ ALLOW: "Allow", DENY: "Deny" }} onChange={setPermission} />
+            <Segmented
+              label="Permission"
+              value={permission}
+              options={PERMISSIONS}
+              names={{ ALLOW: "Allow", DENY: "Deny" }}
+              onChange={setPermission}
+            />
             <ResourceFields value={wanted} onChange={setWanted} />
           </>
         ) : (
           PRESETS[preset].fields.map(({ key, label, isOptional }) => (
-            <NameField key={key} label={label} hint={isOptional && "Optional"} value={names[key] ?? ""} onChange={(name) => setNames({ ...names, [key]: name })} />
+            <NameField
+              key={key}
+              label={label}
+              hint={isOptional && "Optional"}
+              value={names[key] ?? ""}
+              onChange={(name) => setNames({ ...names, [key]: name })}
+            />
           ))
         )}
-        {hasPattern && <Segmented label="Pattern type" value={pattern} options={PATTERNS} names={{ LITERAL: "Literal (* matches all)", PREFIXED: "Prefixed" }} onChange={setPattern} />}
-        <NameField label="Host" hint="An IP address, a CIDR range such as 10.0.0.0/8, or * for any host" value={host} onChange={setHost} />
+        {hasPattern && (
+          <Segmented
+            label="Pattern type"
+            value={pattern}
+            options={PATTERNS}
+            names={{ LITERAL: "Literal (* matches all)", PREFIXED: "Prefixed" }}
+            onChange={setPattern}
+          />
+        )}
+        <NameField
+          label="Host"
+          hint="An IP address, a CIDR range such as 10.0.0.0/8, or * for any host"
+          value={host}
+          onChange={setHost}
+        />
         {!isSingle && (
           <ul className={styles.grants}>
             {acls.map((acl, index) => (

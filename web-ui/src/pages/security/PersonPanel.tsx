@@ -11,7 +11,11 @@ import { ConfirmRemoval } from "./Removal";
 import { useIsSuperUser } from "./useIsSuperUser";
 
 /** One user's ACLs, password and API keys. */
-export function PersonPanel({ person, hasAuthorizer, ...editable }: Editable & { person: Person; hasAuthorizer: boolean }) {
+export function PersonPanel({
+  person,
+  hasAuthorizer,
+  ...editable
+}: Editable & { person: Person; hasAuthorizer: boolean }) {
   const { clusterId, mayChange, onChanged } = editable;
   const [dialog, setDialog] = useState<"acl" | "password" | "delete" | null>(null);
   const isEverybody = person.name === "*";
@@ -20,7 +24,9 @@ export function PersonPanel({ person, hasAuthorizer, ...editable }: Editable & {
   const empty = isSuperUser ? (
     <Empty title="All operations are allowed">ACLs do not apply to the users in super.users.</Empty>
   ) : (
-    <Empty title="No ACLs name this user">{person.groups.length > 0 && `The ACLs of these groups apply: ${person.groups.join(", ")}.`}</Empty>
+    <Empty title="No ACLs name this user">
+      {person.groups.length > 0 && `The ACLs of these groups apply: ${person.groups.join(", ")}.`}
+    </Empty>
   );
   return (
     <>
@@ -34,7 +40,9 @@ export function PersonPanel({ person, hasAuthorizer, ...editable }: Editable & {
               {hasAuthorizer && <Button onClick={() => setDialog("acl")}>Add ACL</Button>}
               {!isEverybody && (
                 <>
-                  <Button onClick={() => setDialog("password")}>{person.hasPassword ? "New password" : "Set password"}</Button>
+                  <Button onClick={() => setDialog("password")}>
+                    {person.hasPassword ? "New password" : "Set password"}
+                  </Button>
                   <Button look="danger" onClick={() => setDialog("delete")}>
                     Delete user
                   </Button>
@@ -46,7 +54,9 @@ export function PersonPanel({ person, hasAuthorizer, ...editable }: Editable & {
       >
         <AclTable owner={person.name} acls={person.acls} empty={empty} {...editable} />
         {dialog === "acl" && <AddAcl clusterId={clusterId} principal={`User:${person.name}`} {...common} />}
-        {dialog === "password" && <PasswordDialog clusterId={clusterId} user={person.name} hasPassword={person.hasPassword} {...common} />}
+        {dialog === "password" && (
+          <PasswordDialog clusterId={clusterId} user={person.name} hasPassword={person.hasPassword} {...common} />
+        )}
         {dialog === "delete" && (
           <ConfirmRemoval
             title={`Delete user ${person.name}?`}

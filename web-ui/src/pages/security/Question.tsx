@@ -14,7 +14,10 @@ export function Question({ user: chosen }: { user: string }) {
   const [wanted, setWanted] = useState<Wanted>({ operation: "READ", type: "TOPIC", name: "" });
   const [host, setHost] = useState("127.0.0.1");
   const question = JSON.stringify([user, host, wanted]);
-  const { run, result, problem, reset } = useAction(async () => ({ question, ...(await verdictOn(user, wanted.operation, wanted.type, wanted.name, host)) }));
+  const { run, result, problem, reset } = useAction(async () => ({
+    question,
+    ...(await verdictOn(user, wanted.operation, wanted.type, wanted.name, host)),
+  }));
   const verdict = result?.question === question ? result : null;
   useEffect(() => reset(), [question, reset]);
   const submit = (event: FormEvent) => {
@@ -35,7 +38,8 @@ export function Question({ user: chosen }: { user: string }) {
       {verdict !== null && (
         <div role="status" className={styles.verdict}>
           <p>
-            <Shape signal={verdict.isAllowed ? "ok" : "bad"} size={11} /> <b>{verdict.isAllowed ? "Allowed." : "Denied."}</b> {verdict.why}
+            <Shape signal={verdict.isAllowed ? "ok" : "bad"} size={11} />{" "}
+            <b>{verdict.isAllowed ? "Allowed." : "Denied."}</b> {verdict.why}
           </p>
           <ul>
             {verdict.acls.map((acl) => (

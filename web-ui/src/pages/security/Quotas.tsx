@@ -26,10 +26,18 @@ const UNITS: Record<string, string> = {
 const NAMES = Object.keys(UNITS).map((name) => ({ value: name, name }));
 const DEFAULT_HINT = "<default> applies to all that have no quota of their own";
 
-const entityWords = ({ user, client_id: client, ip }: QuotaEntity) => [user != null && `user ${user}`, client != null && `client id ${client}`, ip != null && `address ${ip}`].filter(Boolean).join(", ");
+const entityWords = ({ user, client_id: client, ip }: QuotaEntity) =>
+  [user != null && `user ${user}`, client != null && `client id ${client}`, ip != null && `address ${ip}`]
+    .filter(Boolean)
+    .join(", ");
 
 const COLUMNS: Column<Row>[] = [
-  { key: "entity", title: "Applies to", width: "minmax(160px, 1.4fr)", cell: (row) => <b>{entityWords(row.entity)}</b> },
+  {
+    key: "entity",
+    title: "Applies to",
+    width: "minmax(160px, 1.4fr)",
+    cell: (row) => <b>{entityWords(row.entity)}</b>,
+  },
   { key: "name", title: "Quota", width: "200px", cell: (row) => row.name },
   { key: "value", title: "Limit", width: "minmax(220px, 1fr)", cell: (row) => `${row.value} ${UNITS[row.name] ?? ""}` },
 ];
@@ -40,10 +48,17 @@ function SetQuota({ clusterId, onClose, onDone }: { clusterId: string; onClose: 
   const [client, setClient] = useState("");
   const [ip, setIp] = useState("");
   const [limit, setLimit] = useState("");
-  const entity: QuotaEntity = name === PER_ADDRESS ? { ip: ip || null } : { user: user || null, client_id: client || null };
+  const entity: QuotaEntity =
+    name === PER_ADDRESS ? { ip: ip || null } : { user: user || null, client_id: client || null };
   const isComplete = entityWords(entity) !== "" && limit !== "" && Number.isFinite(Number(limit));
   return (
-    <Confirm title="Set a quota" onClose={onClose} action="Set quota" change={isComplete ? setQuota(clusterId, entity, name, Number(limit)) : null} onDone={onDone}>
+    <Confirm
+      title="Set a quota"
+      onClose={onClose}
+      action="Set quota"
+      change={isComplete ? setQuota(clusterId, entity, name, Number(limit)) : null}
+      onDone={onDone}
+    >
       {(plan) => (
         <>
           <Field label="Quota">
@@ -54,11 +69,18 @@ function SetQuota({ clusterId, onClose, onDone }: { clusterId: string; onClose: 
           ) : (
             <>
               <NameField label="User" hint={DEFAULT_HINT} value={user} onChange={setUser} />
-              <NameField label="Client id" hint="Enter a user, a client id or both" value={client} onChange={setClient} />
+              <NameField
+                label="Client id"
+                hint="Enter a user, a client id or both"
+                value={client}
+                onChange={setClient}
+              />
             </>
           )}
           <NameField label="Limit" hint={`A number, in ${UNITS[name]}`} value={limit} onChange={setLimit} />
-          {plan?.targets[0]?.before != null && <p>This replaces the current limit of {String(plan.targets[0].before)}.</p>}
+          {plan?.targets[0]?.before != null && (
+            <p>This replaces the current limit of {String(plan.targets[0].before)}.</p>
+          )}
         </>
       )}
     </Confirm>
@@ -69,7 +91,9 @@ export function Quotas({ clusterId, mayChange }: { clusterId: string; mayChange:
   const [isSetting, setSetting] = useState(false);
   const [removed, setRemoved] = useState<Row | null>(null);
   const list = useQuery({ queryKey: ["access", "quotas"], queryFn: () => quotasOf(clusterId) });
-  const rows = list.data?.flatMap(({ user = null, client_id = null, ip = null, quotas }) => Object.entries(quotas).map(([name, value]): Row => ({ entity: { user, client_id, ip }, name, value })));
+  const rows = list.data?.flatMap(({ user = null, client_id = null, ip = null, quotas }) =>
+    Object.entries(quotas).map(([name, value]): Row => ({ entity: { user, client_id, ip }, name, value })),
+  );
   const removal = removalColumn<Row>("Remove", setRemoved, (row) => `Remove ${row.name} of ${entityWords(row.entity)}`);
   const refresh = () => void list.refetch();
   return (
@@ -77,7 +101,13 @@ export function Quotas({ clusterId, mayChange }: { clusterId: string; mayChange:
       {rows === undefined || failureOf(list) !== null ? (
         <Pending of={list} rows={2} />
       ) : (
-        <Table label="Quotas" columns={mayChange ? [...COLUMNS, removal] : COLUMNS} count={rows.length} rowAt={(index) => rows[index]} empty={<Empty title="No quotas" />} />
+        <Table
+          label="Quotas"
+          columns={mayChange ? [...COLUMNS, removal] : COLUMNS}
+          count={rows.length}
+          rowAt={(index) => rows[index]}
+          empty={<Empty title="No quotas" />}
+        />
       )}
       {isSetting && <SetQuota clusterId={clusterId} onClose={() => setSetting(false)} onDone={refresh} />}
       {removed !== null && (

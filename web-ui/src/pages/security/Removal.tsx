@@ -4,7 +4,11 @@ import { Button } from "../../design/Controls";
 import type { Column } from "../../design/Table";
 
 /** A table column with a button that removes its row. */
-export function removalColumn<Row>(action: string, onClick: (row: Row) => void, describe?: (row: Row) => string): Column<Row> {
+export function removalColumn<Row>(
+  action: string,
+  onClick: (row: Row) => void,
+  describe?: (row: Row) => string,
+): Column<Row> {
   return {
     key: "remove",
     title: <span className="visually-hidden">{action}</span>,
@@ -18,9 +22,23 @@ export function removalColumn<Row>(action: string, onClick: (row: Row) => void, 
   };
 }
 
-export function ConfirmRemoval({ text, ...props }: { title: string; text: string; action: string; change: Change; onClose: () => void; onDone: () => void }) {
+export function ConfirmRemoval({
+  text,
+  ...props
+}: {
+  title: string;
+  text: string;
+  action: string;
+  change: Change;
+  onClose: () => void;
+  onDone: () => void;
+}) {
   return (
-    <Confirm {...props} isDanger mismatch={(plan) => (plan.targets.length > 0 ? null : "It has already been removed. Reload the page.")}>
+    <Confirm
+      {...props}
+      isDanger
+      mismatch={(plan) => (plan.targets.length > 0 ? null : "It has already been removed. Reload the page.")}
+    >
       <p>{text}</p>
     </Confirm>
   );

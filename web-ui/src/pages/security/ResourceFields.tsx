@@ -16,17 +16,30 @@ export function ResourceFields({ value, onChange }: { value: Wanted; onChange: (
   return (
     <>
       <Field label="Operation">
-        <Select label="Operation" value={value.operation} options={OPERATIONS.map((each) => ({ value: each, name: words(each) }))} onChange={(operation) => onChange({ ...value, operation })} />
+        <Select
+          label="Operation"
+          value={value.operation}
+          options={OPERATIONS.map((each) => ({ value: each, name: words(each) }))}
+          onChange={(operation) => onChange({ ...value, operation })}
+        />
       </Field>
       <Field label="Resource">
         <Select
           label="Resource"
           value={value.type}
           options={RESOURCES.map((each) => ({ value: each, name: words(each) }))}
-          onChange={(type) => onChange({ ...value, type, name: type === "CLUSTER" ? CLUSTER_NAME : value.type === "CLUSTER" ? "" : value.name })}
+          onChange={(type) =>
+            onChange({
+              ...value,
+              type,
+              name: type === "CLUSTER" ? CLUSTER_NAME : value.type === "CLUSTER" ? "" : value.name,
+            })
+          }
         />
       </Field>
-      {value.type !== "CLUSTER" && <NameField label="Name" value={value.name} onChange={(name) => onChange({ ...value, name })} />}
+      {value.type !== "CLUSTER" && (
+        <NameField label="Name" value={value.name} onChange={(name) => onChange({ ...value, name })} />
+      )}
     </>
   );
 }

@@ -26,8 +26,18 @@ const route = getRouteApi("/security");
 const NO_AUTHORIZER = 40_002;
 
 const COLUMNS: Column<Person>[] = [
-  { key: "name", title: "User", width: "minmax(150px, 1.4fr)", cell: (person) => <b>{person.name === "*" ? "all users (*)" : person.name}</b> },
-  { key: "password", title: "Password", width: "96px", cell: (person) => (person.hasPassword ? <Tag>set</Tag> : <span className="soft">none</span>) },
+  {
+    key: "name",
+    title: "User",
+    width: "minmax(150px, 1.4fr)",
+    cell: (person) => <b>{person.name === "*" ? "all users (*)" : person.name}</b>,
+  },
+  {
+    key: "password",
+    title: "Password",
+    width: "96px",
+    cell: (person) => (person.hasPassword ? <Tag>set</Tag> : <span className="soft">none</span>),
+  },
   { key: "groups", title: "Groups", width: "minmax(120px, 1fr)", cell: (person) => person.groups.join(", ") },
   { key: "acls", title: "ACLs", width: "96px", numeric: true, cell: (person) => <AclCount person={person} /> },
 ];
@@ -43,7 +53,14 @@ const keysColumn = ({ isRestricted, user }: Session): Column<Person> => ({
   title: "API keys",
   width: "80px",
   numeric: true,
-  cell: ({ name, keys }) => (keys.length === 0 && isRestricted === true && name !== user ? <span className="soft" title="You may not be permitted to list them">?</span> : keys.length),
+  cell: ({ name, keys }) =>
+    keys.length === 0 && isRestricted === true && name !== user ? (
+      <span className="soft" title="You may not be permitted to list them">
+        ?
+      </span>
+    ) : (
+      keys.length
+    ),
 });
 
 export function Security() {
@@ -60,11 +77,20 @@ export function Security() {
   const groups = useQuery({ queryKey: ["access", "groups"], queryFn: () => userGroupsOf(clusterId!), enabled });
   const isOpen = failureOf(acls)?.error_code === NO_AUTHORIZER;
 
-  if (users.data === undefined || failureOf(users) !== null || clusterId === undefined || acls.isPending || keys.isPending || groups.isPending) return <Pending of={users} rows={8} />;
+  if (
+    users.data === undefined ||
+    failureOf(users) !== null ||
+    clusterId === undefined ||
+    acls.isPending ||
+    keys.isPending ||
+    groups.isPending
+  )
+    return <Pending of={users} rows={8} />;
   const people = byUser(users.data, acls.data ?? [], keys.data ?? [], groups.data ?? []);
   const chosen = people.find((person) => person.name === user);
   const mayChange = mayOnCluster(session, "ALTER");
-  const show = (search: { user?: string; group?: string }, query = q, replace = false) => void navigate({ search: { ...search, ...(query === "" ? {} : { q: query }) }, replace, resetScroll: !replace });
+  const show = (search: { user?: string; group?: string }, query = q, replace = false) =>
+    void navigate({ search: { ...search, ...(query === "" ? {} : { q: query }) }, replace, resetScroll: !replace });
   const selection = { ...(user === undefined ? {} : { user }), ...(group === undefined ? {} : { group }) };
   const refresh = () => void cache.invalidateQueries({ queryKey: ["access"] });
 
@@ -86,7 +112,8 @@ export function Security() {
         {isOpen && (
           <Panel>
             <Empty title="Authorization is disabled">
-              Every client can perform all operations. To enable TLS, authentication and authorization, run <code>taffrail secure</code> and restart the node. For a cluster, see “Enable security” in the manual.
+              Every client can perform all operations. To enable TLS, authentication and authorization, run{" "}
+              <code>taffrail secure</code> and restart the node. For a cluster, see “Enable security” in the manual.
             </Empty>
           </Panel>
         )}
@@ -96,7 +123,14 @@ export function Security() {
         <Panel title="Users" flush>
           <Table
             label="Users"
-            columns={[...COLUMNS, keysColumn(session)].filter(({ key }) => !((key === "acls" && acls.isError && !isOpen) || (key === "keys" && keys.isError) || (key === "groups" && groups.isError)))}
+            columns={[...COLUMNS, keysColumn(session)].filter(
+              ({ key }) =>
+                !(
+                  (key === "acls" && acls.isError && !isOpen) ||
+                  (key === "keys" && keys.isError) ||
+                  (key === "groups" && groups.isError)
+                ),
+            )}
             count={people.length}
             rowAt={(index) => people[index]}
             keyAt={(index) => people[index]?.name ?? index}
@@ -105,15 +139,42 @@ export function Security() {
             empty={<Empty title="No users yet" />}
           />
         </Panel>
-        {chosen !== undefined && <PersonPanel key={chosen.name} person={chosen} clusterId={clusterId} hasAuthorizer={!isOpen} mayChange={mayChange} onChanged={refresh} />}
+        {chosen !== undefined && (
+          <PersonPanel
+            key={chosen.name}
+            person={chosen}
+            clusterId={clusterId}
+            hasAuthorizer={!isOpen}
+            mayChange={mayChange}
+            onChanged={refresh}
+          />
+        )}
         {groups.data !== undefined && (
-          <UserGroups groups={byGroup(groups.data, acls.data ?? [])} selected={group} onSelect={(name) => show({ group: name })} clusterId={clusterId} hasAuthorizer={!isOpen} mayChange={mayChange} onChanged={refresh} />
+          <UserGroups
+            groups={byGroup(groups.data, acls.data ?? [])}
+            selected={group}
+            onSelect={(name) => show({ group: name })}
+            clusterId={clusterId}
+            hasAuthorizer={!isOpen}
+            mayChange={mayChange}
+            onChanged={refresh}
+          />
         )}
         {acls.data !== undefined && (
-          <AclList acls={acls.data} query={q} onQuery={(query) => show(selection, query, true)} onSelect={(acl) => show(namedBy(acl.principal))} clusterId={clusterId} mayChange={mayChange} onChanged={refresh} />
+          <AclList
+            acls={acls.data}
+            query={q}
+            onQuery={(query) => show(selection, query, true)}
+            onSelect={(acl) => show(namedBy(acl.principal))}
+            clusterId={clusterId}
+            mayChange={mayChange}
+            onChanged={refresh}
+          />
         )}
         <Question key={`question ${user}`} user={user ?? ""} />
-        {mayOnCluster(session, "DESCRIBE_CONFIGS") && <Quotas clusterId={clusterId} mayChange={mayOnCluster(session, "ALTER_CONFIGS")} />}
+        {mayOnCluster(session, "DESCRIBE_CONFIGS") && (
+          <Quotas clusterId={clusterId} mayChange={mayOnCluster(session, "ALTER_CONFIGS")} />
+        )}
       </div>
       {isAdding && <PasswordDialog clusterId={clusterId} onClose={() => setAdding(false)} onDone={refresh} />}
     </>

@@ -17,11 +17,27 @@ const COLUMNS: Column<Group>[] = [
 ];
 const MEMBER: Column<string> = { key: "member", title: "Member", cell: (member) => member };
 
-function AddMember({ clusterId, selected, onClose, onDone }: { clusterId: string; selected: string; onClose: () => void; onDone: (group: string) => void }) {
+function AddMember({
+  clusterId,
+  selected,
+  onClose,
+  onDone,
+}: {
+  clusterId: string;
+  selected: string;
+  onClose: () => void;
+  onDone: (group: string) => void;
+}) {
   const [group, setGroup] = useState(selected);
   const [user, setUser] = useState("");
   return (
-    <Confirm title="Add a user to a group" onClose={onClose} action="Add member" change={group !== "" && user !== "" ? addMember(clusterId, group, user) : null} onDone={() => onDone(group)}>
+    <Confirm
+      title="Add a user to a group"
+      onClose={onClose}
+      action="Add member"
+      change={group !== "" && user !== "" ? addMember(clusterId, group, user) : null}
+      onDone={() => onDone(group)}
+    >
       <NameField label="Group" hint="A new name creates the group" value={group} onChange={setGroup} />
       <NameField label="User" value={user} onChange={setUser} />
     </Confirm>
@@ -34,16 +50,26 @@ function GroupPanel({ group, hasAuthorizer, ...editable }: Editable & { group: G
   const [removed, setRemoved] = useState<string | null>(null);
   const principal = `Group:${group.name}`;
   return (
-    <Panel title={principal} flush actions={mayChange && hasAuthorizer && <Button onClick={() => setAdding(true)}>Add ACL</Button>}>
+    <Panel
+      title={principal}
+      flush
+      actions={mayChange && hasAuthorizer && <Button onClick={() => setAdding(true)}>Add ACL</Button>}
+    >
       <AclTable owner={principal} acls={group.acls} empty={<Empty title="No ACLs name this group" />} {...editable} />
       <Table
         label={`Members of ${group.name}`}
-        columns={mayChange ? [MEMBER, removalColumn<string>("Remove", setRemoved, (member) => `Remove member ${member}`)] : [MEMBER]}
+        columns={
+          mayChange
+            ? [MEMBER, removalColumn<string>("Remove", setRemoved, (member) => `Remove member ${member}`)]
+            : [MEMBER]
+        }
         count={group.members.length}
         rowAt={(index) => group.members[index]}
         empty={<Empty title="No members are managed here">Members that come from a token claim are not listed.</Empty>}
       />
-      {isAdding && <AddAcl clusterId={clusterId} principal={principal} onClose={() => setAdding(false)} onDone={onChanged} />}
+      {isAdding && (
+        <AddAcl clusterId={clusterId} principal={principal} onClose={() => setAdding(false)} onDone={onChanged} />
+      )}
       {removed !== null && (
         <ConfirmRemoval
           title={`Remove ${removed} from ${group.name}?`}
@@ -59,13 +85,36 @@ function GroupPanel({ group, hasAuthorizer, ...editable }: Editable & { group: G
 }
 
 /** The groups, and the ACLs and members of the selected one. */
-export function UserGroups({ groups, selected, onSelect, hasAuthorizer, ...editable }: Editable & { groups: Group[]; selected: string | undefined; onSelect: (group: string) => void; hasAuthorizer: boolean }) {
+export function UserGroups({
+  groups,
+  selected,
+  onSelect,
+  hasAuthorizer,
+  ...editable
+}: Editable & {
+  groups: Group[];
+  selected: string | undefined;
+  onSelect: (group: string) => void;
+  hasAuthorizer: boolean;
+}) {
   const [isAdding, setAdding] = useState(false);
   const chosen = groups.find((group) => group.name === selected);
   return (
     <>
-      <Panel title="User groups" flush actions={editable.mayChange && <Button onClick={() => setAdding(true)}>Add member</Button>}>
-        <Table label="User groups" columns={COLUMNS} count={groups.length} rowAt={(index) => groups[index]} onRow={(group) => onSelect(group.name)} isMarked={(group) => group === chosen} empty={<Empty title="No user groups" />} />
+      <Panel
+        title="User groups"
+        flush
+        actions={editable.mayChange && <Button onClick={() => setAdding(true)}>Add member</Button>}
+      >
+        <Table
+          label="User groups"
+          columns={COLUMNS}
+          count={groups.length}
+          rowAt={(index) => groups[index]}
+          onRow={(group) => onSelect(group.name)}
+          isMarked={(group) => group === chosen}
+          empty={<Empty title="No user groups" />}
+        />
         {isAdding && (
           <AddMember
             clusterId={editable.clusterId}
@@ -78,7 +127,9 @@ export function UserGroups({ groups, selected, onSelect, hasAuthorizer, ...edita
           />
         )}
       </Panel>
-      {chosen !== undefined && <GroupPanel key={chosen.name} group={chosen} hasAuthorizer={hasAuthorizer} {...editable} />}
+      {chosen !== undefined && (
+        <GroupPanel key={chosen.name} group={chosen} hasAuthorizer={hasAuthorizer} {...editable} />
+      )}
     </>
   );
 }

@@ -21,7 +21,9 @@ export interface Group {
 
 /** The user or group that a principal names. */
 export const namedBy = (principal: string): { user: string } | { group: string } =>
-  principal.startsWith(GROUP) ? { group: principal.slice(GROUP.length) } : { user: principal.startsWith(USER) ? principal.slice(USER.length) : principal };
+  principal.startsWith(GROUP)
+    ? { group: principal.slice(GROUP.length) }
+    : { user: principal.startsWith(USER) ? principal.slice(USER.length) : principal };
 
 /** Collects the password, ACLs, keys and groups of each user. `*` stands for all users. */
 export function byUser(users: User[], acls: Acl[], keys: ApiKey[], groups: UserGroup[] = []): Person[] {
@@ -42,7 +44,9 @@ export function byUser(users: User[], acls: Acl[], keys: ApiKey[], groups: UserG
 }
 
 export function byGroup(groups: UserGroup[], acls: Acl[]): Group[] {
-  const all = new Map<string, Group>(groups.map(({ group_name: name, members }) => [name, { name, members, acls: [] }]));
+  const all = new Map<string, Group>(
+    groups.map(({ group_name: name, members }) => [name, { name, members, acls: [] }]),
+  );
   for (const acl of acls) {
     const named = namedBy(acl.principal);
     if (!("group" in named)) continue;
@@ -63,7 +67,11 @@ export function matching(acls: Acl[], query: string): Acl[] {
 }
 
 /** Describes an ACL's resource: "topics with prefix ord". */
-export function resourceWords({ resource_type: type, resource_name: name, pattern_type: pattern }: Pick<Acl, "resource_type" | "resource_name" | "pattern_type">): string {
+export function resourceWords({
+  resource_type: type,
+  resource_name: name,
+  pattern_type: pattern,
+}: Pick<Acl, "resource_type" | "resource_name" | "pattern_type">): string {
   if (type === "CLUSTER") return "the cluster";
   const kind = type.toLowerCase().replaceAll("_", " ");
   if (pattern === "PREFIXED") return `${kind}s with prefix ${name}`;

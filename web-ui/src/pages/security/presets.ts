@@ -7,15 +7,39 @@ type Pattern = Acl["pattern_type"];
 export type Preset = "producer" | "consumer" | "streams" | "operator";
 export type Names = Partial<Record<"topic" | "group" | "transaction" | "application" | "output", string>>;
 
-export const PRESETS: Record<Preset, { name: string; fields: { key: keyof Names; label: string; isOptional?: true }[] }> = {
-  producer: { name: "Producer", fields: [{ key: "topic", label: "Topic" }, { key: "transaction", label: "Transactional id", isOptional: true }] },
-  consumer: { name: "Consumer", fields: [{ key: "topic", label: "Topic" }, { key: "group", label: "Consumer group" }] },
-  streams: { name: "Streams application", fields: [{ key: "application", label: "Application id" }, { key: "topic", label: "Input topic" }, { key: "output", label: "Output topic", isOptional: true }] },
+export const PRESETS: Record<
+  Preset,
+  { name: string; fields: { key: keyof Names; label: string; isOptional?: true }[] }
+> = {
+  producer: {
+    name: "Producer",
+    fields: [
+      { key: "topic", label: "Topic" },
+      { key: "transaction", label: "Transactional id", isOptional: true },
+    ],
+  },
+  consumer: {
+    name: "Consumer",
+    fields: [
+      { key: "topic", label: "Topic" },
+      { key: "group", label: "Consumer group" },
+    ],
+  },
+  streams: {
+    name: "Streams application",
+    fields: [
+      { key: "application", label: "Application id" },
+      { key: "topic", label: "Input topic" },
+      { key: "output", label: "Output topic", isOptional: true },
+    ],
+  },
   operator: { name: "Read-only operator", fields: [] },
 };
 
 const on = (type: ResourceType, name: string, pattern: Pattern, ...operations: Operation[]): Grant[] =>
-  name === "" ? [] : operations.map((operation) => ({ resource_type: type, resource_name: name, pattern_type: pattern, operation }));
+  name === ""
+    ? []
+    : operations.map((operation) => ({ resource_type: type, resource_name: name, pattern_type: pattern, operation }));
 
 /** Empty until the required names are given. The pattern applies to all names except the application id. */
 export function grantsOf(preset: Preset, names: Names, pattern: Pattern): Grant[] {
@@ -23,7 +47,10 @@ export function grantsOf(preset: Preset, names: Names, pattern: Pattern): Grant[
   const { topic = "", group = "", transaction = "", application = "", output = "" } = names;
   switch (preset) {
     case "producer":
-      return [...on("TOPIC", topic, pattern, "WRITE", "CREATE"), ...on("TRANSACTIONAL_ID", transaction, pattern, "WRITE")];
+      return [
+        ...on("TOPIC", topic, pattern, "WRITE", "CREATE"),
+        ...on("TRANSACTIONAL_ID", transaction, pattern, "WRITE"),
+      ];
     case "consumer":
       return [...on("TOPIC", topic, pattern, "READ"), ...on("GROUP", group, pattern, "READ")];
     case "streams":

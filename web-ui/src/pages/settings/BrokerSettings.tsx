@@ -15,7 +15,18 @@ import { useLive } from "../../live/useLive";
 import { inWords } from "../topic/settingWords";
 import { EditSetting } from "./EditSetting";
 import styles from "./Settings.module.css";
-import { commonValue, defaultOf, differingValues, isShown, overrideOf, type SettingRow, settingRows, SHOWN, type Shown, valueOfAll } from "./settingRows";
+import {
+  commonValue,
+  defaultOf,
+  differingValues,
+  isShown,
+  overrideOf,
+  type SettingRow,
+  settingRows,
+  SHOWN,
+  type Shown,
+  valueOfAll,
+} from "./settingRows";
 import { SOURCES } from "./sources";
 
 const route = getRouteApi("/settings");
@@ -27,21 +38,48 @@ export function BrokerSettings() {
   const clusterId = useClusterId();
   const cache = useQueryClient();
   const nodes = useLive<Nodes>("nodes");
-  const settings = useQuery({ queryKey: ["broker-settings", clusterId, broker], queryFn: () => brokerSettings(clusterId!, broker), enabled: clusterId !== undefined });
+  const settings = useQuery({
+    queryKey: ["broker-settings", clusterId, broker],
+    queryFn: () => brokerSettings(clusterId!, broker),
+    enabled: clusterId !== undefined,
+  });
   const [edited, setEdited] = useState<SettingRow | null>(null);
-  const go = (change: { broker?: string | undefined; q?: string | undefined; show?: Exclude<Shown, "used"> | undefined }) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
+  const go = (change: {
+    broker?: string | undefined;
+    q?: string | undefined;
+    show?: Exclude<Shown, "used"> | undefined;
+  }) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
 
   const rows = settingRows(settings.data ?? []).filter((row) => isShown(row, show, q));
-  const brokers = [{ value: "", name: "All brokers" }, ...Object.keys(nodes.data?.brokers ?? {}).map((id) => ({ value: id, name: `Broker ${id}` }))];
+  const brokers = [
+    { value: "", name: "All brokers" },
+    ...Object.keys(nodes.data?.brokers ?? {}).map((id) => ({ value: id, name: `Broker ${id}` })),
+  ];
   return (
     <>
       <PageHead
         title="Broker settings"
         actions={
           <>
-            <Select label="Broker" value={broker ?? ""} options={brokers} onChange={(id) => go({ broker: id || undefined })} />
-            <Segmented<Shown> label="Settings" value={show} options={SHOWN} names={SHOWN_NAMES} onChange={(chosen) => go({ show: chosen === "used" ? undefined : chosen })} />
-            <Search value={q} placeholder="Search settings" width={200} onChange={(text) => go({ q: text || undefined })} />
+            <Select
+              label="Broker"
+              value={broker ?? ""}
+              options={brokers}
+              onChange={(id) => go({ broker: id || undefined })}
+            />
+            <Segmented<Shown>
+              label="Settings"
+              value={show}
+              options={SHOWN}
+              names={SHOWN_NAMES}
+              onChange={(chosen) => go({ show: chosen === "used" ? undefined : chosen })}
+            />
+            <Search
+              value={q}
+              placeholder="Search settings"
+              width={200}
+              onChange={(text) => go({ q: text || undefined })}
+            />
           </>
         }
       >
@@ -82,9 +120,27 @@ const wordsOf = (row: SettingRow) => (value: string) => (row.about.type === null
 
 function columns(onEdit: (row: SettingRow) => void): Column<SettingRow>[] {
   return [
-    { key: "name", title: "Setting", width: "minmax(196px, 1.5fr)", cell: (row) => <span className="mono" title={row.about.documentation ?? undefined}>{row.name}</span> },
+    {
+      key: "name",
+      title: "Setting",
+      width: "minmax(196px, 1.5fr)",
+      cell: (row) => (
+        <span className="mono" title={row.about.documentation ?? undefined}>
+          {row.name}
+        </span>
+      ),
+    },
     { key: "value", title: "Value", width: "minmax(122px, 1.4fr)", cell: (row) => <Value row={row} /> },
-    { key: "default", title: "Default", width: "minmax(120px, 1fr)", cell: (row) => <span className="soft" title={defaultOf(row.about) ?? undefined}>{defaultOf(row.about) || "–"}</span> },
+    {
+      key: "default",
+      title: "Default",
+      width: "minmax(120px, 1fr)",
+      cell: (row) => (
+        <span className="soft" title={defaultOf(row.about) ?? undefined}>
+          {defaultOf(row.about) || "–"}
+        </span>
+      ),
+    },
     { key: "source", title: "Source", width: "124px", cell: (row) => <Source row={row} /> },
     {
       key: "edit",
@@ -124,7 +180,11 @@ function Value({ row }: { row: SettingRow }) {
 function Source({ row }: { row: SettingRow }) {
   const isSame = row.each.every((setting) => setting.source === row.about.source);
   if (!isSame) return <Tag tone="accent">differs</Tag>;
-  return <Tag tone={row.about.source.startsWith("DYNAMIC_") ? "accent" : "plain"}>{SOURCES[row.about.source] ?? row.about.source}</Tag>;
+  return (
+    <Tag tone={row.about.source.startsWith("DYNAMIC_") ? "accent" : "plain"}>
+      {SOURCES[row.about.source] ?? row.about.source}
+    </Tag>
+  );
 }
 
 function AboutSetting({ row, onClose }: { row: SettingRow; onClose: () => void }) {
@@ -139,7 +199,13 @@ function AboutSetting({ row, onClose }: { row: SettingRow; onClose: () => void }
   );
 }
 
-function EditBrokerSetting(props: { row: SettingRow; broker: string | undefined; clusterId: string | undefined; onClose: () => void; onDone: () => void }) {
+function EditBrokerSetting(props: {
+  row: SettingRow;
+  broker: string | undefined;
+  clusterId: string | undefined;
+  onClose: () => void;
+  onDone: () => void;
+}) {
   const { row, broker, clusterId, onClose, onDone } = props;
   const now = broker === undefined ? valueOfAll(row) : (row.about.value ?? "");
   return (

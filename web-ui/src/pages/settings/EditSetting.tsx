@@ -36,16 +36,34 @@ export function EditSetting(props: EditSettingProps) {
       onClose={onClose}
       action={isReset ? "Reset" : "Set"}
       change={isChange ? changeTo(isReset ? null : wanted) : null}
-      mismatch={({ targets: [now] }) => (now === undefined || (now.before ?? null) === override ? null : `${name} was changed to ${String(now.before ?? "its default")} after this page was loaded. Reload the page.`)}
+      mismatch={({ targets: [now] }) =>
+        now === undefined || (now.before ?? null) === override
+          ? null
+          : `${name} was changed to ${String(now.before ?? "its default")} after this page was loaded. Reload the page.`
+      }
       onDone={onDone}
     >
       {children}
-      <Field label="Value" hint={isReset ? undefined : [inWords(wanted), examples && `accepts units, such as ${examples}`].filter(Boolean).join(" · ")}>
-        <input className="mono" value={isReset ? "" : text} disabled={isReset} onChange={(event) => setText(event.target.value)} spellCheck={false} />
+      <Field
+        label="Value"
+        hint={
+          isReset
+            ? undefined
+            : [inWords(wanted), examples && `accepts units, such as ${examples}`].filter(Boolean).join(" · ")
+        }
+      >
+        <input
+          className="mono"
+          value={isReset ? "" : text}
+          disabled={isReset}
+          onChange={(event) => setText(event.target.value)}
+          spellCheck={false}
+        />
       </Field>
       {isOwn && (
         <label className={styles.reset}>
-          <input type="checkbox" checked={isReset} onChange={(event) => setReset(event.target.checked)} /> Reset to default
+          <input type="checkbox" checked={isReset} onChange={(event) => setReset(event.target.checked)} /> Reset to
+          default
         </label>
       )}
     </Confirm>

@@ -20,7 +20,9 @@ export function settingRows(settings: BrokerSetting[]): SettingRow[] {
     if (row === undefined) rows.set(setting.name, { name: setting.name, about: setting, each: [setting] });
     else row.each.push(setting);
   }
-  return [...rows.values()].toSorted((left, right) => Number(isGiven(right)) - Number(isGiven(left)) || left.name.localeCompare(right.name));
+  return [...rows.values()].toSorted(
+    (left, right) => Number(isGiven(right)) - Number(isGiven(left)) || left.name.localeCompare(right.name),
+  );
 }
 
 /** Whether the setting was changed at run time. */
@@ -43,7 +45,12 @@ export function differingValues(row: SettingRow): string {
   const brokers = new Map<string, number[]>();
   for (const { value, broker_id: id } of row.each) brokers.set(value ?? "", [...(brokers.get(value ?? "") ?? []), id]);
   const rarest = [...brokers].toSorted(([, left], [, right]) => left.length - right.length);
-  return rarest.map(([value, ids], index) => `${value} on ${index === rarest.length - 1 && ids.length > 1 ? "the others" : `broker ${ids.join(", ")}`}`).join(", ");
+  return rarest
+    .map(
+      ([value, ids], index) =>
+        `${value} on ${index === rarest.length - 1 && ids.length > 1 ? "the others" : `broker ${ids.join(", ")}`}`,
+    )
+    .join(", ");
 }
 
 /** The value on all brokers without an override; empty if their files differ. */
@@ -55,6 +62,9 @@ export function valueOfAll(row: SettingRow): string {
 const RUN_TIME = ["DYNAMIC_BROKER_CONFIG", "DYNAMIC_DEFAULT_BROKER_CONFIG"];
 
 /** The value that was set for this broker, or for all brokers if none is selected; null if there is none. */
-export const overrideOf = (setting: BrokerSetting, broker: string | undefined): string | null => setting.synonyms.find((each) => each.name === setting.name && each.source === RUN_TIME[broker === undefined ? 1 : 0])?.value ?? null;
+export const overrideOf = (setting: BrokerSetting, broker: string | undefined): string | null =>
+  setting.synonyms.find((each) => each.name === setting.name && each.source === RUN_TIME[broker === undefined ? 1 : 0])
+    ?.value ?? null;
 
-export const defaultOf = (setting: BrokerSetting): string | null => setting.synonyms.find((each) => each.source === "DEFAULT_CONFIG")?.value ?? null;
+export const defaultOf = (setting: BrokerSetting): string | null =>
+  setting.synonyms.find((each) => each.source === "DEFAULT_CONFIG")?.value ?? null;

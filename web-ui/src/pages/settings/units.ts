@@ -1,6 +1,14 @@
 // Converts durations and sizes with a unit, as the command line does.
 
-const MS: Record<string, bigint> = { ms: 1n, s: 1_000n, m: 60_000n, min: 60_000n, h: 3_600_000n, d: 86_400_000n, w: 604_800_000n };
+const MS: Record<string, bigint> = {
+  ms: 1n,
+  s: 1_000n,
+  m: 60_000n,
+  min: 60_000n,
+  h: 3_600_000n,
+  d: 86_400_000n,
+  w: 604_800_000n,
+};
 const DURATION_PART = /(\d+)(?:\.(\d+))?\s*(ms|min|[smhdw])\s*/g;
 const SIZE = /^(\d+)(?:\.(\d+))?\s*(?:([kmgt])(i?))?b?$/i;
 
@@ -8,7 +16,8 @@ const isDuration = (name: string): boolean => /\.ms(\.|$)/.test(name);
 const isSize = (name: string): boolean => /\.bytes(\.|$)/.test(name);
 
 /** Null if the setting has no unit. */
-export const unitExamples = (name: string): string | null => (isDuration(name) ? "2d, 12h or 30m" : isSize(name) ? "10GB or 512MiB" : null);
+export const unitExamples = (name: string): string | null =>
+  isDuration(name) ? "2d, 12h or 30m" : isSize(name) ? "10GB or 512MiB" : null;
 
 /** The value for the API. Text without a unit that fits the setting's name is unchanged, so that the gateway judges it. */
 export function withoutUnit(name: string, typed: string): string {
@@ -20,7 +29,10 @@ export function withoutUnit(name: string, typed: string): string {
 /** Units are lower case, because M could mean months. */
 function milliseconds(text: string): bigint | null {
   if (text.replace(DURATION_PART, "") !== "") return null;
-  return [...text.matchAll(DURATION_PART)].reduce((sum, [, whole, fraction, unit]) => sum + times(MS[unit!]!, whole!, fraction), 0n);
+  return [...text.matchAll(DURATION_PART)].reduce(
+    (sum, [, whole, fraction, unit]) => sum + times(MS[unit!]!, whole!, fraction),
+    0n,
+  );
 }
 
 /** KB, MB, GB and TB are decimal; KiB, MiB, GiB and TiB are binary. */
@@ -32,4 +44,5 @@ function bytes(text: string): bigint | null {
   return times((binary ? 1_024n : 1_000n) ** BigInt(power), whole!, fraction);
 }
 
-const times = (unit: bigint, whole: string, fraction = ""): bigint => (BigInt(whole + fraction) * unit) / 10n ** BigInt(fraction.length);
+const times = (unit: bigint, whole: string, fraction = ""): bigint =>
+  (BigInt(whole + fraction) * unit) / 10n ** BigInt(fraction.length);

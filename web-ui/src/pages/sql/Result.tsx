@@ -20,7 +20,12 @@ export function Result({ answer }: { answer: SqlAnswer }) {
           <Button disabled={answer.rows.length === 0} onClick={() => save(false)}>
             Save CSV
           </Button>
-          <Button look="quiet" title="Without an apostrophe before text that a spreadsheet would evaluate as a formula" disabled={answer.rows.length === 0} onClick={() => save(true)}>
+          <Button
+            look="quiet"
+            title="Without an apostrophe before text that a spreadsheet would evaluate as a formula"
+            disabled={answer.rows.length === 0}
+            onClick={() => save(true)}
+          >
             Save raw CSV
           </Button>
         </>
@@ -58,7 +63,16 @@ function Rows({ answer }: { answer: SqlAnswer }) {
       })),
     [answer],
   );
-  return <Table label="Result" columns={columns} count={answer.rows.length} rowAt={(index) => answer.rows[index]} height="60vh" empty={<Empty title="No rows">The query returned no rows.</Empty>} />;
+  return (
+    <Table
+      label="Result"
+      columns={columns}
+      count={answer.rows.length}
+      rowAt={(index) => answer.rows[index]}
+      height="60vh"
+      empty={<Empty title="No rows">The query returned no rows.</Empty>}
+    />
+  );
 }
 
 function Shown({ cell }: { cell: Cell }) {

@@ -72,8 +72,16 @@ export function Sql() {
                 <Select
                   label="Records to read"
                   value={String(max)}
-                  options={(BOUNDS.includes(max) ? BOUNDS : [...BOUNDS, max]).map((bound) => ({ value: String(bound), name: bound === 0 ? "all records" : `newest ${grouped(bound)} records` }))}
-                  onChange={(value) => void navigate({ search: (old) => ({ ...old, max: Number(value) === RECORDS_MAX ? undefined : Number(value) }), replace: true })}
+                  options={(BOUNDS.includes(max) ? BOUNDS : [...BOUNDS, max]).map((bound) => ({
+                    value: String(bound),
+                    name: bound === 0 ? "all records" : `newest ${grouped(bound)} records`,
+                  }))}
+                  onChange={(value) =>
+                    void navigate({
+                      search: (old) => ({ ...old, max: Number(value) === RECORDS_MAX ? undefined : Number(value) }),
+                      replace: true,
+                    })
+                  }
                 />
                 {answer.isFetching ? (
                   <Button onClick={() => void cache.cancelQueries({ queryKey: ANSWERS_KEY })}>Stop</Button>
@@ -85,7 +93,10 @@ export function Sql() {
               </>
             }
           >
-            <Field label="SQL" hint={`${MODIFIER} Enter runs the statement. Use double quotes for names such as "page-views" and for the "offset" column.`}>
+            <Field
+              label="SQL"
+              hint={`${MODIFIER} Enter runs the statement. Use double quotes for names such as "page-views" and for the "offset" column.`}
+            >
               <textarea
                 ref={editor}
                 rows={Math.max(5, text.split("\n").length + 1)}
@@ -114,7 +125,9 @@ export function Sql() {
             </Panel>
           )}
           {!answer.isFetching && fault === null && answer.data !== undefined && <Result answer={answer.data} />}
-          {!answer.isFetching && fault === null && answer.data === undefined && sql !== undefined && <Empty title="Stopped">Run the statement again to get a result.</Empty>}
+          {!answer.isFetching && fault === null && answer.data === undefined && sql !== undefined && (
+            <Empty title="Stopped">Run the statement again to get a result.</Empty>
+          )}
         </div>
         <TopicNames onTopic={insert} />
       </div>

@@ -32,8 +32,16 @@ export function TopicNames({ onTopic }: { onTopic: (name: string) => void }) {
             </li>
           ))}
         </ul>
-        {total > names.length && names.length > 0 && <p className="soft">The first {names.length} of {plural(total, "topic")}</p>}
-        {topics.data === undefined ? <Pending of={topics} rows={3} /> : total === 0 && <p className="soft">No topics</p>}
+        {total > names.length && names.length > 0 && (
+          <p className="soft">
+            The first {names.length} of {plural(total, "topic")}
+          </p>
+        )}
+        {topics.data === undefined ? (
+          <Pending of={topics} rows={3} />
+        ) : (
+          total === 0 && <p className="soft">No topics</p>
+        )}
       </div>
     </Panel>
   );

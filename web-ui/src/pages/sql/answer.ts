@@ -11,7 +11,8 @@ export function cellText(cell: Exclude<Cell, null>): string {
 /** With a header; null is an empty field. `raw` leaves formulas as they are. */
 export function csvOf({ columns, rows }: SqlAnswer, raw = false): string {
   const text = raw ? rawCsvField : csvField;
-  const field = (cell: Cell, index: number) => (cell === null ? "" : (columns[index]?.numeric === true ? rawCsvField : text)(cellText(cell)));
+  const field = (cell: Cell, index: number) =>
+    cell === null ? "" : (columns[index]?.numeric === true ? rawCsvField : text)(cellText(cell));
   const lines = [columns.map(({ name }) => text(name)), ...rows.map((row) => row.map(field))];
   return lines.map((fields) => `${fields.join(",")}\r\n`).join("");
 }

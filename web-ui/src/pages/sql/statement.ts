@@ -2,7 +2,9 @@
 
 /** SQL's reserved words. */
 const RESERVED = new Set(
-  "all analyse analyze and any array as asc asymmetric both case cast check collate column constraint create default deferrable desc describe distinct do else end except false fetch for foreign from group having in initially intersect into lambda lateral leading limit not null offset on only or order pivot placing primary qualify references returning select show some summarize symmetric table then to trailing true union unique unpivot using variadic when where window with".split(" "),
+  "all analyse analyze and any array as asc asymmetric both case cast check collate column constraint create default deferrable desc describe distinct do else end except false fetch for foreign from group having in initially intersect into lambda lateral leading limit not null offset on only or order pivot placing primary qualify references returning select show some summarize symmetric table then to trailing true union unique unpivot using variadic when where window with".split(
+    " ",
+  ),
 );
 
 /** A topic name as an SQL identifier. */
@@ -50,7 +52,13 @@ export function examplesFor(topic: string): Example[] {
   return [
     { name: "Newest records", sql: `select * from ${table} order by timestamp desc limit 100` },
     { name: "Columns", sql: `describe ${table}` },
-    { name: "Records per minute in the last hour", sql: `select date_trunc('minute', timestamp) as minute, count(*) as records\nfrom ${table}\nwhere timestamp > now() - interval 1 hour\ngroup by 1 order by 1` },
-    { name: "Most frequent keys", sql: `select key, count(*) as records\nfrom ${table}\ngroup by 1 order by 2 desc limit 20` },
+    {
+      name: "Records per minute in the last hour",
+      sql: `select date_trunc('minute', timestamp) as minute, count(*) as records\nfrom ${table}\nwhere timestamp > now() - interval 1 hour\ngroup by 1 order by 1`,
+    },
+    {
+      name: "Most frequent keys",
+      sql: `select key, count(*) as records\nfrom ${table}\ngroup by 1 order by 2 desc limit 20`,
+    },
   ];
 }

@@ -20,8 +20,16 @@ export function AddPartitions({ topic, onClose }: { topic: TopicDetail; onClose:
       change={isSound && clusterId !== undefined ? addPartitions(clusterId, topic.name, wanted) : null}
       mismatch={(plan) => recreated(topic, plan)}
     >
-      <Field label="New number of partitions" hint={`Currently ${topic.partitions}. The number cannot be decreased later.`}>
-        <input inputMode="numeric" value={text} placeholder={String(topic.partitions + 1)} onChange={(event) => setText(event.target.value)} />
+      <Field
+        label="New number of partitions"
+        hint={`Currently ${topic.partitions}. The number cannot be decreased later.`}
+      >
+        <input
+          inputMode="numeric"
+          value={text}
+          placeholder={String(topic.partitions + 1)}
+          onChange={(event) => setText(event.target.value)}
+        />
       </Field>
     </Confirm>
   );

@@ -40,7 +40,13 @@ export function ColumnsDialog({ known, chosen, onChange, onClose }: ColumnsDialo
         {listed.map((field) => (
           <li key={field}>
             <label>
-              <input type="checkbox" checked={chosen.includes(field)} onChange={(event) => onChange(event.target.checked ? [...chosen, field] : chosen.filter((each) => each !== field))} />
+              <input
+                type="checkbox"
+                checked={chosen.includes(field)}
+                onChange={(event) =>
+                  onChange(event.target.checked ? [...chosen, field] : chosen.filter((each) => each !== field))
+                }
+              />
               <code>{field}</code>
             </label>
           </li>
@@ -54,7 +60,13 @@ export function ColumnsDialog({ known, chosen, onChange, onClose }: ColumnsDialo
           setTyped("");
         }}
       >
-        <input value={typed} placeholder="/customer/id" aria-label="Another field" spellCheck={false} onChange={(event) => setTyped(event.target.value)} />
+        <input
+          value={typed}
+          placeholder="/customer/id"
+          aria-label="Another field"
+          spellCheck={false}
+          onChange={(event) => setTyped(event.target.value)}
+        />
         <Button type="submit" disabled={pointer === ""}>
           Add
         </Button>

@@ -24,17 +24,31 @@ export function Config() {
   const clusterId = useClusterId();
   const cache = useQueryClient();
   const key = ["settings", clusterId, topic.name];
-  const settings = useQuery({ queryKey: key, queryFn: () => settingsOf(clusterId!, topic.name), enabled: clusterId !== undefined });
+  const settings = useQuery({
+    queryKey: key,
+    queryFn: () => settingsOf(clusterId!, topic.name),
+    enabled: clusterId !== undefined,
+  });
   const [q, setQ] = useState("");
   const [edited, setEdited] = useState<Setting | null>(null);
 
   if (settings.data === undefined || failureOf(settings) !== null) return <Pending of={settings} rows={10} />;
   const found = settings.data
     .filter((setting) => setting.name.includes(q.trim().toLowerCase()))
-    .toSorted((left, right) => rankOf(left.name) - rankOf(right.name) || Number(isOwn(right)) - Number(isOwn(left)) || left.name.localeCompare(right.name));
+    .toSorted(
+      (left, right) =>
+        rankOf(left.name) - rankOf(right.name) ||
+        Number(isOwn(right)) - Number(isOwn(left)) ||
+        left.name.localeCompare(right.name),
+    );
 
   return (
-    <Panel title="Settings" note={`${settings.data.filter(isOwn).length} set on this topic`} actions={<Search value={q} placeholder="Search settings" width={200} onChange={setQ} />} flush>
+    <Panel
+      title="Settings"
+      note={`${settings.data.filter(isOwn).length} set on this topic`}
+      actions={<Search value={q} placeholder="Search settings" width={200} onChange={setQ} />}
+      flush
+    >
       <Table
         label={`Settings of ${topic.name}`}
         columns={topic.allowed?.includes("ALTER_CONFIGS") === false ? SHOWN : [...SHOWN, changing(setEdited)]}
@@ -50,11 +64,15 @@ export function Config() {
           value={edited.value}
           override={isOwn(edited) ? edited.value : null}
           inWords={(value) => inWords(edited.name, value)}
-          changeTo={(value) => (clusterId === undefined ? null : changeSetting(clusterId, topic.name, edited.name, value))}
+          changeTo={(value) =>
+            clusterId === undefined ? null : changeSetting(clusterId, topic.name, edited.name, value)
+          }
           onClose={() => setEdited(null)}
           onDone={() => void cache.invalidateQueries({ queryKey: key })}
         >
-          {COMMON_SETTINGS.has(edited.name) && <p className={styles.documentation}>{COMMON_SETTINGS.get(edited.name)}.</p>}
+          {COMMON_SETTINGS.has(edited.name) && (
+            <p className={styles.documentation}>{COMMON_SETTINGS.get(edited.name)}.</p>
+          )}
         </EditSetting>
       )}
     </Panel>
@@ -64,20 +82,48 @@ export function Config() {
 const isOwn = (setting: Setting) => setting.source === "DYNAMIC_TOPIC_CONFIG";
 
 const SHOWN: Column<Setting>[] = [
-  { key: "name", title: "Setting", width: "minmax(230px, 0.3fr)", cell: (setting) => <span className="mono">{setting.name}</span> },
+  {
+    key: "name",
+    title: "Setting",
+    width: "minmax(230px, 0.3fr)",
+    cell: (setting) => <span className="mono">{setting.name}</span>,
+  },
   {
     key: "value",
     title: "Value",
     width: "minmax(190px, 0.3fr)",
     cell: (setting) => (
       <span title={setting.value}>
-        {isOwn(setting) ? <b>{setting.value}</b> : setting.value} <span className="soft">{inWords(setting.name, setting.value)}</span>
+        {isOwn(setting) ? <b>{setting.value}</b> : setting.value}{" "}
+        <span className="soft">{inWords(setting.name, setting.value)}</span>
       </span>
     ),
   },
-  { key: "description", title: "Description", width: "minmax(160px, 2fr)", cell: ({ name }) => <span className="soft" title={COMMON_SETTINGS.get(name)}>{COMMON_SETTINGS.get(name)}</span> },
-  { key: "default", title: "Default", hint: "the value that applies without a topic-level override", width: "minmax(90px, 0.1fr)", cell: (setting) => <span className="soft">{isOwn(setting) ? defaultOf(setting) : "–"}</span> },
-  { key: "source", title: "Source", width: "130px", cell: (setting) => <Tag tone={isOwn(setting) ? "accent" : "plain"}>{SOURCES[setting.source] ?? setting.source}</Tag> },
+  {
+    key: "description",
+    title: "Description",
+    width: "minmax(160px, 2fr)",
+    cell: ({ name }) => (
+      <span className="soft" title={COMMON_SETTINGS.get(name)}>
+        {COMMON_SETTINGS.get(name)}
+      </span>
+    ),
+  },
+  {
+    key: "default",
+    title: "Default",
+    hint: "the value that applies without a topic-level override",
+    width: "minmax(90px, 0.1fr)",
+    cell: (setting) => <span className="soft">{isOwn(setting) ? defaultOf(setting) : "–"}</span>,
+  },
+  {
+    key: "source",
+    title: "Source",
+    width: "130px",
+    cell: (setting) => (
+      <Tag tone={isOwn(setting) ? "accent" : "plain"}>{SOURCES[setting.source] ?? setting.source}</Tag>
+    ),
+  },
 ];
 
 function changing(onEdit: (setting: Setting) => void): Column<Setting> {
@@ -87,7 +133,12 @@ function changing(onEdit: (setting: Setting) => void): Column<Setting> {
     width: "76px",
     numeric: true,
     cell: (setting) => (
-      <Button look="quiet" className={styles.change} onClick={() => onEdit(setting)} aria-label={`Change ${setting.name}`}>
+      <Button
+        look="quiet"
+        className={styles.change}
+        onClick={() => onEdit(setting)}
+        aria-label={`Change ${setting.name}`}
+      >
         Change
       </Button>
     ),

@@ -59,15 +59,34 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
       {before === null ? (
         <p>The value is binary and cannot be edited here. You can delete the key.</p>
       ) : (
-        <Field label="Value" hint={record?.decodedValue == null ? undefined : `Encoded with the record's schema, ID ${record.decodedValue.schemaId}`}>
-          <textarea className="mono" rows={VALUE_ROWS} value={value} disabled={isDeleted} onChange={(event) => setValue(event.target.value)} spellCheck={false} />
+        <Field
+          label="Value"
+          hint={
+            record?.decodedValue == null
+              ? undefined
+              : `Encoded with the record's schema, ID ${record.decodedValue.schemaId}`
+          }
+        >
+          <textarea
+            className="mono"
+            rows={VALUE_ROWS}
+            value={value}
+            disabled={isDeleted}
+            onChange={(event) => setValue(event.target.value)}
+            spellCheck={false}
+          />
         </Field>
       )}
-      {record !== null && key === null && <p>An empty key cannot be changed here. Open the record, and use Produce again.</p>}
-      {headers > 0 && !isDeleted && <p className="soft">The new record will not include this record's {plural(headers, "header")}.</p>}
+      {record !== null && key === null && (
+        <p>An empty key cannot be changed here. Open the record, and use Produce again.</p>
+      )}
+      {headers > 0 && !isDeleted && (
+        <p className="soft">The new record will not include this record's {plural(headers, "header")}.</p>
+      )}
       {record !== null && (
         <label>
-          <input type="checkbox" checked={isDeleted} onChange={(event) => setDeleted(event.target.checked)} /> Delete this key (writes a tombstone)
+          <input type="checkbox" checked={isDeleted} onChange={(event) => setDeleted(event.target.checked)} /> Delete
+          this key (writes a tombstone)
         </label>
       )}
     </Confirm>

@@ -11,9 +11,19 @@ import styles from "./Records.module.css";
 
 const PAGE_RECORDS = 2_000;
 const FORMATS = {
-  jsonl: { label: "Save JSON", content: "JSON lines with the stored bytes", extension: "jsonl", type: "application/jsonl" },
+  jsonl: {
+    label: "Save JSON",
+    content: "JSON lines with the stored bytes",
+    extension: "jsonl",
+    type: "application/jsonl",
+  },
   csv: { label: "Save CSV", content: "CSV with the values as displayed", extension: "csv", type: "text/csv" },
-  rawCsv: { label: "Save raw CSV", content: "CSV without an apostrophe before formulas", extension: "csv", type: "text/csv" },
+  rawCsv: {
+    label: "Save raw CSV",
+    content: "CSV without an apostrophe before formulas",
+    extension: "csv",
+    type: "text/csv",
+  },
 };
 
 interface ExportProps {
@@ -43,7 +53,8 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
 
   const run = async (format: ExportFormat) => {
     const name = `${topic}.${FORMATS[format].extension}`;
-    if (shown !== null) return saveFile(name, FORMATS[format].type, [fileHead(format), fileLines(format, shown, reader)]);
+    if (shown !== null)
+      return saveFile(name, FORMATS[format].type, [fileHead(format), fileLines(format, shown, reader)]);
     const stop = new AbortController();
     running.current = stop;
     const parts = [fileHead(format)];
@@ -52,7 +63,12 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
     setNote(null);
     setProgress({ records: 0, share: 0 });
     try {
-      const ask = (from: string, partitions: number[] | undefined) => readRecords(topic, { ...query, from, limit: PAGE_RECORDS, ...(partitions === undefined ? {} : { partition: partitions }) }, stop.signal);
+      const ask = (from: string, partitions: number[] | undefined) =>
+        readRecords(
+          topic,
+          { ...query, from, limit: PAGE_RECORDS, ...(partitions === undefined ? {} : { partition: partitions }) },
+          stop.signal,
+        );
       const stableEnds = async () => (await readRecords(topic, { from: "latest", limit: 1 }, stop.signal)).next;
       for await (const portion of readOn(ask, query.from, ends, query.to === undefined ? undefined : stableEnds)) {
         const kept = portion.records.slice(0, EXPORT_RECORDS_MAX - records);
@@ -62,7 +78,8 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
         chars += lines.length;
         setProgress({ records, share: portion.share });
         if (stop.signal.aborted) break;
-        if (portion.unread !== undefined) end = `. The file is incomplete: ${plural(portion.unread.offsets, "offset")} in ${plural(portion.unread.partitions.length, "partition")} cannot be read yet, probably because of an open transaction`;
+        if (portion.unread !== undefined)
+          end = `. The file is incomplete: ${plural(portion.unread.offsets, "offset")} in ${plural(portion.unread.partitions.length, "partition")} cannot be read yet, probably because of an open transaction`;
         if ((records >= EXPORT_RECORDS_MAX || chars >= EXPORT_CHARS_MAX) && portion.share < 1) {
           end = ". The export limit was reached: narrow the selection, or read the rest with curl";
           break;
@@ -92,7 +109,13 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
     <span className={styles.export}>
       {note !== null && <span role="status">{note}</span>}
       {(["jsonl", "csv", "rawCsv"] as const).map((format) => (
-        <Button key={format} look="quiet" title={`${FORMATS[format].content}, at most ${grouped(EXPORT_RECORDS_MAX)} records`} disabled={shown?.length === 0} onClick={() => void run(format)}>
+        <Button
+          key={format}
+          look="quiet"
+          title={`${FORMATS[format].content}, at most ${grouped(EXPORT_RECORDS_MAX)} records`}
+          disabled={shown?.length === 0}
+          onClick={() => void run(format)}
+        >
           {FORMATS[format].label}
         </Button>
       ))}

@@ -6,7 +6,15 @@ import { sharedGuesses } from "./guesses";
 import styles from "./Records.module.css";
 
 /** Suggests possible formats when a list shows keys or values as bytes. */
-export function FormatHint({ of, readings, onFormat }: { of: "keys" | "values"; readings: Reading[]; onFormat: (format: Format) => void }) {
+export function FormatHint({
+  of,
+  readings,
+  onFormat,
+}: {
+  of: "keys" | "values";
+  readings: Reading[];
+  onFormat: (format: Format) => void;
+}) {
   const hasBytes = readings.length > 0 && readings.every(({ kind }) => kind === "bytes");
   const packed = usePacked(hasBytes);
   const formats = hasBytes && packed !== undefined ? sharedGuesses(readings, packed) : [];

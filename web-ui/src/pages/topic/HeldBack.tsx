@@ -17,7 +17,10 @@ export function HeldBack({ topic }: { topic: string }) {
     queryKey: ["held back", topic],
     queryFn: async ({ signal }) => {
       const { items } = await getJson<TransactionPage>(pathOf("transactions", {}), signal);
-      return items.filter(({ startMs, partitions }) => Date.now() - startMs >= OPEN_MS_MIN && partitions.some((held) => held.topic === topic)).length;
+      return items.filter(
+        ({ startMs, partitions }) =>
+          Date.now() - startMs >= OPEN_MS_MIN && partitions.some((held) => held.topic === topic),
+      ).length;
     },
     refetchInterval: REFRESH_MS,
     gcTime: 0,
@@ -25,7 +28,8 @@ export function HeldBack({ topic }: { topic: string }) {
   if (open.data === undefined || open.data === 0) return null;
   return (
     <Notice>
-      This topic has {plural(open.data, "open transaction")}. Records from the start of a transaction onwards are held back until it commits or aborts. <Link to="/transactions">View transactions</Link>
+      This topic has {plural(open.data, "open transaction")}. Records from the start of a transaction onwards are held
+      back until it commits or aborts. <Link to="/transactions">View transactions</Link>
     </Notice>
   );
 }

@@ -48,7 +48,12 @@ export function Keys() {
               label="Read at most"
               value={String(records)}
               options={sizes.map((size) => ({ value: String(size), name: `at most ${grouped(size)}` }))}
-              onChange={(value) => void navigate({ search: { sample: Number(value) === SAMPLE_DEFAULT ? undefined : Number(value) }, replace: true })}
+              onChange={(value) =>
+                void navigate({
+                  search: { sample: Number(value) === SAMPLE_DEFAULT ? undefined : Number(value) },
+                  replace: true,
+                })
+              }
             />
             <Copy text={readAsCurl(keysPath(topic.name, records), gatewayAddress())}>Copy as curl</Copy>
             <Button onClick={() => void sample.refetch()}>{sample.isFetching ? "Reading …" : "Refresh"}</Button>
@@ -69,7 +74,12 @@ export function Keys() {
 
 function Summary({ sample }: { sample: KeySample }) {
   const failure = Object.values(sample.partitionsById).find(({ problem }) => problem != null)?.problem;
-  if (sample.records === 0) return <Empty title={failure == null ? "No records" : "The records are unavailable"}>{failure ?? "The topic has no committed records."}</Empty>;
+  if (sample.records === 0)
+    return (
+      <Empty title={failure == null ? "No records" : "The records are unavailable"}>
+        {failure ?? "The topic has no committed records."}
+      </Empty>
+    );
   return (
     <div className={styles.stack}>
       <Facts>
@@ -96,14 +106,42 @@ function Summary({ sample }: { sample: KeySample }) {
 
 function TopKeys({ sample }: { sample: KeySample }) {
   const columns: Column<KeyShare>[] = [
-    { key: "key", title: "Key", width: "minmax(120px, 2fr)", cell: (share) => <KeyName sample={sample} share={share} /> },
+    {
+      key: "key",
+      title: "Key",
+      width: "minmax(120px, 2fr)",
+      cell: (share) => <KeyName sample={sample} share={share} />,
+    },
     { key: "records", title: "Records", width: "68px", numeric: true, cell: (share) => grouped(share.records) },
-    { key: "share", title: "Share", width: "64px", numeric: true, cell: (share) => percent(share.records, sample.records) },
+    {
+      key: "share",
+      title: "Share",
+      width: "64px",
+      numeric: true,
+      cell: (share) => percent(share.records, sample.records),
+    },
     { key: "bytes", title: "Bytes", width: "72px", numeric: true, cell: (share) => bytes(share.bytes) },
-    { key: "partitions", title: "Partition", hint: "records with the same key are not ordered across partitions", width: "70px", numeric: true, cell: (share) => <span title={share.partitions.join(", ")}>{share.partitions.slice(0, 3).join(", ") + (share.partitions.length > 3 ? ", …" : "")}</span> },
+    {
+      key: "partitions",
+      title: "Partition",
+      hint: "records with the same key are not ordered across partitions",
+      width: "70px",
+      numeric: true,
+      cell: (share) => (
+        <span title={share.partitions.join(", ")}>
+          {share.partitions.slice(0, 3).join(", ") + (share.partitions.length > 3 ? ", …" : "")}
+        </span>
+      ),
+    },
   ];
   return (
-    <Panel title="Most frequent keys" note={sample.distinctKeys > sample.top.length ? `${sample.top.length} of ${grouped(sample.distinctKeys)}` : undefined} flush>
+    <Panel
+      title="Most frequent keys"
+      note={
+        sample.distinctKeys > sample.top.length ? `${sample.top.length} of ${grouped(sample.distinctKeys)}` : undefined
+      }
+      flush
+    >
       <Table
         label={`Most frequent keys of ${sample.topic}`}
         columns={columns}
@@ -119,7 +157,12 @@ function KeyName({ sample, share }: { sample: KeySample; share: KeyShare }) {
   const place = recordsOf(sample, share);
   if (place === null) return <span title={keyText(share)}>{share.key === "" ? "(empty)" : keyText(share)}</span>;
   return (
-    <Link to="/topics/$topic/records" params={{ topic: sample.topic }} search={place} title="Show the records of this key">
+    <Link
+      to="/topics/$topic/records"
+      params={{ topic: sample.topic }}
+      search={place}
+      title="Show the records of this key"
+    >
       {share.key}
     </Link>
   );
@@ -130,21 +173,56 @@ function Spread({ sample }: { sample: KeySample }) {
   const most = Math.max(1, ...rows.map((row) => row.held));
   const columns: Column<SpreadRow>[] = [
     { key: "id", title: "Partition", width: "64px", numeric: true, cell: (row) => <b>{row.id}</b> },
-    { key: "bar", title: "", width: "minmax(60px, 1fr)", cell: (row) => <Bar share={row.held / most} level="accent" label={`partition ${row.id}: ${plural(row.held, "record")}`} /> },
-    { key: "held", title: "Offsets", hint: "end offset − start offset", width: "104px", numeric: true, cell: (row) => grouped(row.held) },
-    { key: "even", title: "Average", hint: "compared with the average of all partitions", width: "68px", numeric: true, cell: (row) => (row.ofEven === null ? "–" : `× ${row.ofEven.toFixed(2)}`) },
+    {
+      key: "bar",
+      title: "",
+      width: "minmax(60px, 1fr)",
+      cell: (row) => (
+        <Bar share={row.held / most} level="accent" label={`partition ${row.id}: ${plural(row.held, "record")}`} />
+      ),
+    },
+    {
+      key: "held",
+      title: "Offsets",
+      hint: "end offset − start offset",
+      width: "104px",
+      numeric: true,
+      cell: (row) => grouped(row.held),
+    },
+    {
+      key: "even",
+      title: "Average",
+      hint: "compared with the average of all partitions",
+      width: "68px",
+      numeric: true,
+      cell: (row) => (row.ofEven === null ? "–" : `× ${row.ofEven.toFixed(2)}`),
+    },
     {
       key: "sample",
       title: "Sampled",
       hint: "records that were read",
       width: "70px",
       numeric: true,
-      cell: (row) => <span title={row.problem ?? `offsets ${row.fromOffset ?? "–"} to ${row.toOffset ?? "–"}, ${row.withoutKey} without a key`}>{row.problem == null ? grouped(row.records) : `${grouped(row.records)} !`}</span>,
+      cell: (row) => (
+        <span
+          title={
+            row.problem ?? `offsets ${row.fromOffset ?? "–"} to ${row.toOffset ?? "–"}, ${row.withoutKey} without a key`
+          }
+        >
+          {row.problem == null ? grouped(row.records) : `${grouped(row.records)} !`}
+        </span>
+      ),
     },
   ];
   return (
     <Panel title="Distribution over partitions" note="whole log, not only the sample" flush>
-      <Table label={`Records of ${sample.topic} by partition`} columns={columns} count={rows.length} rowAt={(index) => rows[index]} {...(rows.length > VIRTUAL_FROM ? { height: 720 } : {})} />
+      <Table
+        label={`Records of ${sample.topic} by partition`}
+        columns={columns}
+        count={rows.length}
+        rowAt={(index) => rows[index]}
+        {...(rows.length > VIRTUAL_FROM ? { height: 720 } : {})}
+      />
     </Panel>
   );
 }

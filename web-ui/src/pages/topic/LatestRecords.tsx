@@ -31,7 +31,8 @@ export function LatestRecords() {
   const [edited, setEdited] = useState<StoredRecord | "new" | null>(null);
   const pages = useInfiniteQuery({
     queryKey: ["table", topic.name, q],
-    queryFn: ({ pageParam, signal }) => readTable(topic.name, { prefix: q, from: pageParam, limit: PAGE_RECORDS }, signal),
+    queryFn: ({ pageParam, signal }) =>
+      readTable(topic.name, { prefix: q, from: pageParam, limit: PAGE_RECORDS }, signal),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (last) => (last.searched?.reason === "end" ? undefined : last.next),
     staleTime: Number.POSITIVE_INFINITY,
@@ -45,11 +46,25 @@ export function LatestRecords() {
   return (
     <Panel
       title="Latest record of each key"
-      note={pages.data === undefined ? undefined : `${plural(records.length, "key")}${pages.hasNextPage ? " so far" : ""}`}
+      note={
+        pages.data === undefined ? undefined : `${plural(records.length, "key")}${pages.hasNextPage ? " so far" : ""}`
+      }
       actions={
         <>
-          <Search value={q} placeholder="Key begins with" width={200} onChange={(prefix) => void navigate({ search: prefix === "" ? {} : { q: prefix }, replace: true })} />
-          <Copy text={readAsCurl(tablePath(topic.name, { prefix: q, from: undefined, limit: PAGE_RECORDS }), gatewayAddress())}>Copy as curl</Copy>
+          <Search
+            value={q}
+            placeholder="Key begins with"
+            width={200}
+            onChange={(prefix) => void navigate({ search: prefix === "" ? {} : { q: prefix }, replace: true })}
+          />
+          <Copy
+            text={readAsCurl(
+              tablePath(topic.name, { prefix: q, from: undefined, limit: PAGE_RECORDS }),
+              gatewayAddress(),
+            )}
+          >
+            Copy as curl
+          </Copy>
           <Button onClick={() => void pages.refetch()}>{pages.isRefetching ? "Reading …" : "Refresh"}</Button>
           {mayWrite && <Button onClick={() => setEdited("new")}>Add key</Button>}
         </>
@@ -75,17 +90,31 @@ export function LatestRecords() {
           {pages.isFetchingNextPage ? "Reading …" : "More"}
         </Button>
       )}
-      {edited !== null && <EditKey topic={topic} record={edited === "new" ? null : edited} onClose={() => setEdited(null)} onDone={() => void pages.refetch()} />}
+      {edited !== null && (
+        <EditKey
+          topic={topic}
+          record={edited === "new" ? null : edited}
+          onClose={() => setEdited(null)}
+          onDone={() => void pages.refetch()}
+        />
+      )}
     </Panel>
   );
 }
 
-const previewOf = (value: Displayed) => <span className="mono">{preview(readForCell(value, () => read(value, PLAIN.auto)))}</span>;
+const previewOf = (value: Displayed) => (
+  <span className="mono">{preview(readForCell(value, () => read(value, PLAIN.auto)))}</span>
+);
 
 const columnsOf = (withDates: (record: StoredRecord) => StoredRecord): Column<StoredRecord>[] => [
   // A key is shown as it is typed to look it up or change it.
   { key: "key", title: "Key", width: "minmax(120px, 0.5fr)", cell: (record) => previewOf(viewOf(record, "key")) },
-  { key: "value", title: "Value", width: "minmax(200px, 1.5fr)", cell: (record) => previewOf(viewOf(withDates(record), "value")) },
+  {
+    key: "value",
+    title: "Value",
+    width: "minmax(200px, 1.5fr)",
+    cell: (record) => previewOf(viewOf(withDates(record), "value")),
+  },
   { key: "time", title: "Written", width: "172px", cell: ({ timestamp }) => <time>{recordTime(timestamp)}</time> },
   {
     key: "place",
@@ -94,7 +123,10 @@ const columnsOf = (withDates: (record: StoredRecord) => StoredRecord): Column<St
     width: "110px",
     numeric: true,
     cell: ({ topic, partition, offset }) => (
-      <Link to="/topics/$topic/records/$partition/$offset" params={{ topic, partition: String(partition), offset: String(offset) }}>
+      <Link
+        to="/topics/$topic/records/$partition/$offset"
+        params={{ topic, partition: String(partition), offset: String(offset) }}
+      >
         {partition}, {offset}
       </Link>
     ),
@@ -108,7 +140,11 @@ function changing(onEdit: (record: StoredRecord) => void): Column<StoredRecord> 
     width: "76px",
     numeric: true,
     cell: (record) => (
-      <Button look="quiet" onClick={() => onEdit(record)} aria-label={`Change ${preview(read(viewOf(record, "key"), PLAIN.auto))}`}>
+      <Button
+        look="quiet"
+        onClick={() => onEdit(record)}
+        aria-label={`Change ${preview(read(viewOf(record, "key"), PLAIN.auto))}`}
+      >
         Change
       </Button>
     ),

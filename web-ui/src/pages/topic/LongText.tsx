@@ -23,7 +23,11 @@ interface LongTextProps {
  */
 export function LongText({ pieces, label, size, copied, isTable = false }: LongTextProps) {
   const begun = useMemo(() => begin(pieces), [pieces]);
-  const [more, setMore] = useState<{ of: unknown; shown: string[]; isWhole: boolean }>({ of: null, shown: [], isWhole: false });
+  const [more, setMore] = useState<{ of: unknown; shown: string[]; isWhole: boolean }>({
+    of: null,
+    shown: [],
+    isWhole: false,
+  });
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => () => clearTimeout(timer.current), [begun]);
   const isContinued = more.of === begun;

@@ -25,7 +25,9 @@ const ORDER: Record<string, (left: Row, right: Row) => number> = {
   id: (left, right) => left.id - right.id,
   records: (left, right) => compareLong(recordsIn(left.partition), recordsIn(right.partition)),
   size: (left, right) => (left.partition.sizeBytes ?? -1) - (right.partition.sizeBytes ?? -1),
-  lag: (left, right) => heat(left.partition) - heat(right.partition) || (worstLagSeconds(left.partition) ?? -1) - (worstLagSeconds(right.partition) ?? -1),
+  lag: (left, right) =>
+    heat(left.partition) - heat(right.partition) ||
+    (worstLagSeconds(left.partition) ?? -1) - (worstLagSeconds(right.partition) ?? -1),
   epoch: (left, right) => left.partition.leaderEpoch - right.partition.leaderEpoch,
 };
 
@@ -79,7 +81,10 @@ export function Partitions() {
       <Panel flush>
         <Table
           label={`Partitions of ${name}`}
-          columns={columns(brokers, rows.some((row) => row.partition.compaction != null))}
+          columns={columns(
+            brokers,
+            rows.some((row) => row.partition.compaction != null),
+          )}
           count={rows.length}
           rowAt={(index) => rows[index]}
           keyAt={(index) => rows[index]?.id ?? index}
@@ -93,7 +98,15 @@ export function Partitions() {
   );
 }
 
-const OFFSETS: Column<Row> = { key: "records", title: "Offsets", hint: "end − start", width: "minmax(110px, 1fr)", numeric: true, sortable: true, cell: ({ partition }) => grouped(recordsIn(partition)) };
+const OFFSETS: Column<Row> = {
+  key: "records",
+  title: "Offsets",
+  hint: "end − start",
+  width: "minmax(110px, 1fr)",
+  numeric: true,
+  sortable: true,
+  cell: ({ partition }) => grouped(recordsIn(partition)),
+};
 
 /** Replaces the offsets, which say little about the records of a compacted log. */
 const COMPACTION: Column<Row> = {
@@ -103,7 +116,11 @@ const COMPACTION: Column<Row> = {
   width: "110px",
   numeric: true,
   cell: ({ partition: { compaction } }) =>
-    compaction == null ? null : <span title={compactionWords(compaction)}>{compaction.failure == null ? dirtyShare(compaction) : <Status signal="warn">{dirtyShare(compaction)}</Status>}</span>,
+    compaction == null ? null : (
+      <span title={compactionWords(compaction)}>
+        {compaction.failure == null ? dirtyShare(compaction) : <Status signal="warn">{dirtyShare(compaction)}</Status>}
+      </span>
+    ),
 };
 
 const ROLE_SIGNS = { leader: "L", isr: "✓", late: "↓", elr: "E", out: "✕", none: "" };
@@ -111,29 +128,61 @@ const ROLE_SIGNS = { leader: "L", isr: "✓", late: "↓", elr: "E", out: "✕",
 function columns(brokers: number[], isCompacted: boolean): Column<Row>[] {
   return [
     { key: "id", title: "Partition", width: "78px", sortable: true, numeric: true, cell: ({ id }) => <b>{id}</b> },
-    ...brokers.map(
-      (broker, place): Column<Row> => ({
-        key: `broker${broker}`,
-        title: `B ${broker}`,
-        hint: `replica on broker ${broker}`,
-        width: place === brokers.length - 1 ? "44px" : "32px",
-        cell: ({ partition }) => {
-          const role = replicaRole(partition, broker);
-          const words = `broker ${broker} ${replicaWords(partition, broker)}${partition.replicas[0] === broker ? "; preferred leader" : ""}`;
-          return role === "none" ? null : (
-            <span className={styles.replica} data-role={role} title={words} role="img" aria-label={words}>
-              {ROLE_SIGNS[role]}
-            </span>
-          );
-        },
-      }),
-    ),
-    { key: "epoch", title: "Epoch", hint: "leader epoch: increases with each election", width: "62px", numeric: true, sortable: true, cell: ({ partition }) => partition.leaderEpoch },
-    { key: "lag", title: "Follower lag", width: "minmax(160px, 1fr)", numeric: true, sortable: true, cell: ({ partition }) => <FollowerLag partition={partition} /> },
-    { key: "start", title: "Start", width: "minmax(110px, 1fr)", numeric: true, cell: ({ partition }) => <span className="soft">{grouped(partition.startOffset)}</span> },
-    { key: "end", title: "End", width: "minmax(110px, 1fr)", numeric: true, cell: ({ partition }) => grouped(partition.endOffset) },
+    ...brokers.map((broker, place): Column<Row> => ({
+      key: `broker${broker}`,
+      title: `B ${broker}`,
+      hint: `replica on broker ${broker}`,
+      width: place === brokers.length - 1 ? "44px" : "32px",
+      cell: ({ partition }) => {
+        const role = replicaRole(partition, broker);
+        const words = `broker ${broker} ${replicaWords(partition, broker)}${partition.replicas[0] === broker ? "; preferred leader" : ""}`;
+        return role === "none" ? null : (
+          <span className={styles.replica} data-role={role} title={words} role="img" aria-label={words}>
+            {ROLE_SIGNS[role]}
+          </span>
+        );
+      },
+    })),
+    {
+      key: "epoch",
+      title: "Epoch",
+      hint: "leader epoch: increases with each election",
+      width: "62px",
+      numeric: true,
+      sortable: true,
+      cell: ({ partition }) => partition.leaderEpoch,
+    },
+    {
+      key: "lag",
+      title: "Follower lag",
+      width: "minmax(160px, 1fr)",
+      numeric: true,
+      sortable: true,
+      cell: ({ partition }) => <FollowerLag partition={partition} />,
+    },
+    {
+      key: "start",
+      title: "Start",
+      width: "minmax(110px, 1fr)",
+      numeric: true,
+      cell: ({ partition }) => <span className="soft">{grouped(partition.startOffset)}</span>,
+    },
+    {
+      key: "end",
+      title: "End",
+      width: "minmax(110px, 1fr)",
+      numeric: true,
+      cell: ({ partition }) => grouped(partition.endOffset),
+    },
     isCompacted ? COMPACTION : OFFSETS,
-    { key: "size", title: "Size", width: "84px", numeric: true, sortable: true, cell: ({ partition }) => bytes(partition.sizeBytes) },
+    {
+      key: "size",
+      title: "Size",
+      width: "84px",
+      numeric: true,
+      sortable: true,
+      cell: ({ partition }) => bytes(partition.sizeBytes),
+    },
   ];
 }
 

@@ -27,8 +27,21 @@ export function firstKept(until: Until, detail: string, nowMs: number): string |
 
 const COLUMNS: Column<DeletedRecords>[] = [
   { key: "partition", title: "Partition", width: "60px", numeric: true, cell: (log) => <b>{log.partition_id}</b> },
-  { key: "records", title: "Deleted", width: "minmax(90px, 1fr)", numeric: true, cell: (log) => grouped(log.records_count) },
-  { key: "start", title: "New start", hint: "the new log start offset", width: "minmax(90px, 1fr)", numeric: true, cell: (log) => grouped(log.new_start_offset) },
+  {
+    key: "records",
+    title: "Deleted",
+    width: "minmax(90px, 1fr)",
+    numeric: true,
+    cell: (log) => grouped(log.records_count),
+  },
+  {
+    key: "start",
+    title: "New start",
+    hint: "the new log start offset",
+    width: "minmax(90px, 1fr)",
+    numeric: true,
+    cell: (log) => grouped(log.new_start_offset),
+  },
 ];
 
 /** Deletes the oldest records. The server counts them first, and exactly those are deleted. */
@@ -39,16 +52,29 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
   const [partition, setPartition] = useState("");
   const [openedMs] = useState(() => Date.now());
   const before = firstKept(until, detail, openedMs);
-  const partitions = [{ value: "", name: "all partitions" }, ...Object.keys(topic.partitionsById).map((id) => ({ value: id, name: `partition ${id}` }))];
+  const partitions = [
+    { value: "", name: "all partitions" },
+    ...Object.keys(topic.partitionsById).map((id) => ({ value: id, name: `partition ${id}` })),
+  ];
   const example = until === "time" ? `For example ${TIME_EXAMPLES}` : "The offset of the first record to keep";
   return (
     <Confirm<RecordDeletion>
       title={`Delete records of ${topic.name}`}
       onClose={onClose}
       isDanger
-      action={(plan) => (plan === undefined || plan.records_count === 0 ? "Delete records" : `Delete ${plural(plan.records_count, "record")}`)}
-      change={clusterId === undefined || before === null ? null : deleteRecords(clusterId, topic.name, before, partition === "" ? null : Number(partition))}
-      apply={({ position, records_count: count }) => (position === null || count === 0 ? null : deleteRecords(clusterId!, topic.name, position))}
+      action={(plan) =>
+        plan === undefined || plan.records_count === 0
+          ? "Delete records"
+          : `Delete ${plural(plan.records_count, "record")}`
+      }
+      change={
+        clusterId === undefined || before === null
+          ? null
+          : deleteRecords(clusterId, topic.name, before, partition === "" ? null : Number(partition))
+      }
+      apply={({ position, records_count: count }) =>
+        position === null || count === 0 ? null : deleteRecords(clusterId!, topic.name, position)
+      }
       command={(plan) => taffrail("topic purge", [topic.name], { "--before": plan?.position ?? null })}
     >
       {(plan) => (
@@ -58,8 +84,21 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
               <Select label="Delete" value={until} options={UNTIL} onChange={setUntil} />
             </Field>
             {until !== "all" && (
-              <Field label={until === "time" ? "Time" : "Offset"} hint={before === null && detail.trim() !== "" ? `Invalid ${until}. ${example}` : ((until === "time" ? interpreted(before) : null) ?? example)}>
-                <input value={detail} aria-invalid={before === null} onChange={(event) => setDetail(event.target.value)} spellCheck={false} autoComplete="off" />
+              <Field
+                label={until === "time" ? "Time" : "Offset"}
+                hint={
+                  before === null && detail.trim() !== ""
+                    ? `Invalid ${until}. ${example}`
+                    : ((until === "time" ? interpreted(before) : null) ?? example)
+                }
+              >
+                <input
+                  value={detail}
+                  aria-invalid={before === null}
+                  onChange={(event) => setDetail(event.target.value)}
+                  spellCheck={false}
+                  autoComplete="off"
+                />
               </Field>
             )}
             {topic.partitions > 1 && (
@@ -82,11 +121,18 @@ function Preview({ plan, isCompacted }: { plan: RecordDeletion; isCompacted: boo
     <>
       <p role="status">
         This deletes {isCompacted && "up to "}
-        <b>{plural(plan.records_count, "record")}</b> on all replicas. The count includes any transaction markers. This cannot be undone. The topic and its settings are kept. Consumers that have not read
-        these records will miss them.
+        <b>{plural(plan.records_count, "record")}</b> on all replicas. The count includes any transaction markers. This
+        cannot be undone. The topic and its settings are kept. Consumers that have not read these records will miss
+        them.
       </p>
       <div className={styles.plan}>
-        <Table label="Records to delete" columns={COLUMNS} count={shortened.length} rowAt={(index) => shortened[index]} rowHeight={30} />
+        <Table
+          label="Records to delete"
+          columns={COLUMNS}
+          count={shortened.length}
+          rowAt={(index) => shortened[index]}
+          rowHeight={30}
+        />
       </div>
     </>
   );

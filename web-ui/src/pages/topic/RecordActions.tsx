@@ -4,7 +4,9 @@ import type { StoredRecord } from "../../api/records";
 import { Button, Copy } from "../../design/Controls";
 import type { Formats, Place } from "./RecordView";
 
-const ProduceDialog = lazy(() => import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })));
+const ProduceDialog = lazy(() =>
+  import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })),
+);
 
 /** The URL of a record, with its display formats. */
 export function linkOf(topic: string, { partition, offset }: Place, formats: Formats): string {
@@ -13,15 +15,29 @@ export function linkOf(topic: string, { partition, offset }: Place, formats: For
 }
 
 /** The actions on a record. */
-export function RecordActions({ topic, place, record, formats }: { topic: string; place: Place; record: StoredRecord | undefined; formats: Formats }) {
+export function RecordActions({
+  topic,
+  place,
+  record,
+  formats,
+}: {
+  topic: string;
+  place: Place;
+  record: StoredRecord | undefined;
+  formats: Formats;
+}) {
   const [isProducing, setProducing] = useState(false);
   return (
     <>
       <Copy text={linkOf(topic, place, formats)} look="plain">
         Copy link
       </Copy>
-      {record !== undefined && !topic.startsWith("__") && <Button onClick={() => setProducing(true)}>Produce again</Button>}
-      <Suspense fallback={null}>{isProducing && <ProduceDialog topic={topic} again={record} onClose={() => setProducing(false)} />}</Suspense>
+      {record !== undefined && !topic.startsWith("__") && (
+        <Button onClick={() => setProducing(true)}>Produce again</Button>
+      )}
+      <Suspense fallback={null}>
+        {isProducing && <ProduceDialog topic={topic} again={record} onClose={() => setProducing(false)} />}
+      </Suspense>
     </>
   );
 }

@@ -13,7 +13,24 @@ export function RecordCount({ topic }: { topic: TopicDetail }) {
   // Compaction changes the size but no offset.
   const state = JSON.stringify([topic.id, topic.sizeBytes, offsets]);
   const isIdle = useSettled(state, IDLE_MS) === state;
-  const counted = useQuery({ queryKey: ["count", state], queryFn: ({ signal }) => readRecordCount(topic.name, signal), enabled: isIdle && !offsets.exact, staleTime: Number.POSITIVE_INFINITY, gcTime: 0, retry: false });
+  const counted = useQuery({
+    queryKey: ["count", state],
+    queryFn: ({ signal }) => readRecordCount(topic.name, signal),
+    enabled: isIdle && !offsets.exact,
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+    retry: false,
+  });
   const count = counted.data ?? offsets;
-  return <b title={count.exact ? undefined : "Counted by offsets, which include transaction markers and aborted and compacted records"}>{describeCount(count, topic.partitions)}</b>;
+  return (
+    <b
+      title={
+        count.exact
+          ? undefined
+          : "Counted by offsets, which include transaction markers and aborted and compacted records"
+      }
+    >
+      {describeCount(count, topic.partitions)}
+    </b>
+  );
 }

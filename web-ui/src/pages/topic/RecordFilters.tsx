@@ -28,7 +28,8 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
   const [draft, setDraft] = useState<StartAt | null>(null);
   const [rejected, setRejected] = useState<string | null>(null);
   const shown = draft ?? at;
-  const go = (change: Partial<typeof search> | { [Name in keyof typeof search]?: undefined }) => void navigate({ search: (old) => ({ ...old, ...change }) as typeof old, replace: true });
+  const go = (change: Partial<typeof search> | { [Name in keyof typeof search]?: undefined }) =>
+    void navigate({ search: (old) => ({ ...old, ...change }) as typeof old, replace: true });
   const begin = (next: StartAt) => {
     setRejected(null);
     const isWaiting = next.start === "offset" && next.detail === "";
@@ -41,17 +42,33 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
     setRejected(isValid ? null : typed);
     if (isValid && digits !== shown.detail) begin({ ...shown, detail: digits });
   };
-  const choose = (start: Start) => begin({ ...shown, start, detail: start === "latest" ? String(LATEST_DEFAULT) : start === "time" ? DEFAULT_TIME : "" });
+  const choose = (start: Start) =>
+    begin({
+      ...shown,
+      start,
+      detail: start === "latest" ? String(LATEST_DEFAULT) : start === "time" ? DEFAULT_TIME : "",
+    });
 
   return (
     <div className={styles.stack}>
       <div className={styles.filters}>
-        <Segmented label="Mode" value={search.live === true ? "tail" : "read"} options={["read", "tail"]} names={{ read: "Read", tail: "Live tail" }} onChange={(mode) => go({ live: mode === "tail" ? true : undefined })} />
+        <Segmented
+          label="Mode"
+          value={search.live === true ? "tail" : "read"}
+          options={["read", "tail"]}
+          names={{ read: "Read", tail: "Live tail" }}
+          onChange={(mode) => go({ live: mode === "tail" ? true : undefined })}
+        />
         {search.live !== true && (
           <>
             <span className={styles.group}>
               <span>from</span>
-              <Select label="Start at" value={shown.start} options={shown.start === "token" ? [...STARTS, FROM_TOKEN] : STARTS} onChange={choose} />
+              <Select
+                label="Start at"
+                value={shown.start}
+                options={shown.start === "token" ? [...STARTS, FROM_TOKEN] : STARTS}
+                onChange={choose}
+              />
               {(shown.start === "latest" || shown.start === "offset") && (
                 <input
                   key={`${shown.start}${at.detail}`}
@@ -70,7 +87,13 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
                   “{rejected}” is not a valid {shown.start === "offset" ? "offset" : "number of records"}.
                 </small>
               )}
-              {shown.start === "time" && <TimeField label="from" value={shown.detail} onChange={(detail) => begin({ ...shown, detail: detail ?? DEFAULT_TIME })} />}
+              {shown.start === "time" && (
+                <TimeField
+                  label="from"
+                  value={shown.detail}
+                  onChange={(detail) => begin({ ...shown, detail: detail ?? DEFAULT_TIME })}
+                />
+              )}
             </span>
             {(shown.start !== "latest" || search.to !== undefined) && (
               <span className={styles.group}>
@@ -83,7 +106,10 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
         <Select
           label="Partition"
           value={at.partition === undefined ? "all" : String(at.partition)}
-          options={[{ value: "all", name: "all partitions" }, ...Array.from({ length: partitions }, (_, id) => ({ value: String(id), name: `partition ${id}` }))]}
+          options={[
+            { value: "all", name: "all partitions" },
+            ...Array.from({ length: partitions }, (_, id) => ({ value: String(id), name: `partition ${id}` })),
+          ]}
           onChange={(value) => {
             const partition = value === "all" ? undefined : Number(value);
             if (at.start === "offset" && partition === undefined) go({ from: undefined, partition });
@@ -95,7 +121,11 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
           <FormatChoice of="Value" value={search.as} onChange={(as) => go({ as })} />
         </span>
       </div>
-      <SearchBox value={search.filter} isTail={search.live === true} onSearch={(filter) => go({ filter, ...(search.partition === "*" ? { partition: undefined } : {}) })} />
+      <SearchBox
+        value={search.filter}
+        isTail={search.live === true}
+        onSearch={(filter) => go({ filter, ...(search.partition === "*" ? { partition: undefined } : {}) })}
+      />
     </div>
   );
 }

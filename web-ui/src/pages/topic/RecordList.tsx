@@ -24,8 +24,14 @@ export function endsOf(byId: Record<string, Partition>, only: number | undefined
   return offsetsOf(byId, only, "endOffset");
 }
 
-function offsetsOf(byId: Record<string, Partition>, only: number | undefined, which: "startOffset" | "endOffset"): Map<number, bigint> {
-  const known = Object.entries(byId).filter(([id, { [which]: offset }]) => offset != null && (only === undefined || only === Number(id)));
+function offsetsOf(
+  byId: Record<string, Partition>,
+  only: number | undefined,
+  which: "startOffset" | "endOffset",
+): Map<number, bigint> {
+  const known = Object.entries(byId).filter(
+    ([id, { [which]: offset }]) => offset != null && (only === undefined || only === Number(id)),
+  );
   return new Map(known.map(([id, { [which]: offset }]) => [Number(id), BigInt(offset!)]));
 }
 
@@ -42,10 +48,19 @@ export function RecordList({ list }: { list: ListProps }) {
     queryKey: ["records", topic.name, search.from, search.to, at.partition],
     queryFn: async ({ signal }) => {
       if (latest === null) return readRecords(topic.name, { ...query, limit: PAGE_RECORDS }, signal);
-      const partitions = at.partition === undefined ? Array.from({ length: topic.partitions }, (_, id) => id) : [at.partition];
+      const partitions =
+        at.partition === undefined ? Array.from({ length: topic.partitions }, (_, id) => id) : [at.partition];
       // If the range ends before the log does, searching for more records could read the whole log.
-      const starts = search.to === undefined ? offsetsOf(topic.partitionsById, at.partition, "startOffset") : new Map<number, bigint>();
-      const records = await readNewest((from, partition, limit) => readRecords(topic.name, { ...query, from, partition, limit }, signal), latest, partitions, { starts, ends });
+      const starts =
+        search.to === undefined
+          ? offsetsOf(topic.partitionsById, at.partition, "startOffset")
+          : new Map<number, bigint>();
+      const records = await readNewest(
+        (from, partition, limit) => readRecords(topic.name, { ...query, from, partition, limit }, signal),
+        latest,
+        partitions,
+        { starts, ends },
+      );
       return { records, next: "", searched: undefined };
     },
     staleTime: Number.POSITIVE_INFINITY,
@@ -72,24 +87,58 @@ export function RecordList({ list }: { list: ListProps }) {
       note={latest === null ? "oldest first" : "newest first"}
       actions={
         <>
-          <ExportRecords topic={topic.name} reader={list.reader} shown={mayHaveMore ? null : records} query={query} ends={ends} />
+          <ExportRecords
+            topic={topic.name}
+            reader={list.reader}
+            shown={mayHaveMore ? null : records}
+            query={query}
+            ends={ends}
+          />
           <Button onClick={() => list.onColumns(records)}>Columns</Button>
           <Button onClick={() => void page.refetch()}>{page.isFetching ? "Reading …" : "Refresh"}</Button>
-          {mayHaveMore && <Button onClick={() => void navigate({ search: (old) => ({ ...old, from: next }) })}>Show next {PAGE_RECORDS}</Button>}
-          {mayHaveOlder && <Button onClick={() => void navigate({ search: (old) => ({ ...old, from: `-${Math.min(LATEST_RECORDS_MAX, latest * 4)}` }) })}>Show more</Button>}
+          {mayHaveMore && (
+            <Button onClick={() => void navigate({ search: (old) => ({ ...old, from: next }) })}>
+              Show next {PAGE_RECORDS}
+            </Button>
+          )}
+          {mayHaveOlder && (
+            <Button
+              onClick={() =>
+                void navigate({ search: (old) => ({ ...old, from: `-${Math.min(LATEST_RECORDS_MAX, latest * 4)}` }) })
+              }
+            >
+              Show more
+            </Button>
+          )}
         </>
       }
       flush
     >
-      {unknownEnds > 0 && <Notice>The end offset is unknown for {plural(unknownEnds, "partition")}. The list and its export may be incomplete.</Notice>}
-      {latest === LATEST_RECORDS_MAX && records.length >= latest && <Notice>At most {grouped(LATEST_RECORDS_MAX)} of the latest records are listed. To see more, start from an offset or a time.</Notice>}
-      <RecordTable {...list} records={records} empty={<Empty title="No records">{adviceFor(latest === null, at.partition, search.to)}</Empty>} />
+      {unknownEnds > 0 && (
+        <Notice>
+          The end offset is unknown for {plural(unknownEnds, "partition")}. The list and its export may be incomplete.
+        </Notice>
+      )}
+      {latest === LATEST_RECORDS_MAX && records.length >= latest && (
+        <Notice>
+          At most {grouped(LATEST_RECORDS_MAX)} of the latest records are listed. To see more, start from an offset or a
+          time.
+        </Notice>
+      )}
+      <RecordTable
+        {...list}
+        records={records}
+        empty={<Empty title="No records">{adviceFor(latest === null, at.partition, search.to)}</Empty>}
+      />
     </Panel>
   );
 }
 
 function adviceFor(hasStart: boolean, partition: number | undefined, to: string | undefined): string {
   if (to !== undefined) return `The range ends at ${shownTime(to)}. Choose an earlier start or a later end.`;
-  if (hasStart) return partition === undefined ? "Choose an earlier start." : "Choose an earlier start, or select all partitions.";
-  return partition === undefined ? "The topic has no committed records. Records behind an open transaction are not listed." : "This partition has no committed records.";
+  if (hasStart)
+    return partition === undefined ? "Choose an earlier start." : "Choose an earlier start, or select all partitions.";
+  return partition === undefined
+    ? "The topic has no committed records. Records behind an open transaction are not listed."
+    : "This partition has no committed records.";
 }

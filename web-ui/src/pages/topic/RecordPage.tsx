@@ -14,7 +14,9 @@ export function RecordPage() {
   if (!/^\d+$/.test(partition) || !/^\d+$/.test(offset)) {
     return (
       <Panel>
-        <Empty title="Record not found">A record's URL must end with its partition and offset, for example records/0/42.</Empty>
+        <Empty title="Record not found">
+          A record's URL must end with its partition and offset, for example records/0/42.
+        </Empty>
       </Panel>
     );
   }
@@ -34,13 +36,23 @@ function OneRecord({ partition, offset }: { partition: number; offset: number })
         actions={
           <>
             <RecordActions topic={topic} place={place} record={record.data} formats={formats} />
-            <Link to="/topics/$topic/records" params={{ topic }} search={{ ...formats, from: `${topic}:${partition}=${offset}`, partition }} className={topicStyles.action}>
+            <Link
+              to="/topics/$topic/records"
+              params={{ topic }}
+              search={{ ...formats, from: `${topic}:${partition}=${offset}`, partition }}
+              className={topicStyles.action}
+            >
               Show in the list
             </Link>
           </>
         }
       >
-        <RecordView record={record} topic={topic} formats={formats} onFormats={(change) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true })} />
+        <RecordView
+          record={record}
+          topic={topic}
+          formats={formats}
+          onFormats={(change) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true })}
+        />
       </Panel>
     </div>
   );

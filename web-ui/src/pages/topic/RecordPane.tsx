@@ -35,7 +35,8 @@ function useFocus(wasPressed: boolean, onClose: () => void): RefObject<HTMLEleme
     element.addEventListener("keydown", onKey);
     return () => {
       element.removeEventListener("keydown", onKey);
-      if (takesFocus && row instanceof HTMLElement && document.activeElement === document.body) row.focus({ preventScroll: true });
+      if (takesFocus && row instanceof HTMLElement && document.activeElement === document.body)
+        row.focus({ preventScroll: true });
     };
   }, [takesFocus]);
   return pane;

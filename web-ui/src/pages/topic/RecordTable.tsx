@@ -21,7 +21,16 @@ interface RecordTableProps extends Omit<ListProps, "onColumns"> {
   empty: ReactNode;
 }
 
-export function RecordTable({ records, reader, fields, formats, selected, onSelect, onFormats, empty }: RecordTableProps) {
+export function RecordTable({
+  records,
+  reader,
+  fields,
+  formats,
+  selected,
+  onSelect,
+  onFormats,
+  empty,
+}: RecordTableProps) {
   const [today] = useState(() => day(Date.now()));
   const hasDays = records.some(({ timestamp }) => hasTime(timestamp) && day(Date.parse(timestamp)) !== today);
   const named = fields.join();
@@ -30,18 +39,29 @@ export function RecordTable({ records, reader, fields, formats, selected, onSele
   const [keys, values] = useMemo(() => {
     const sampled = records.slice(0, SAMPLED_RECORDS);
     const isThere = ({ kind }: Reading) => kind !== "none";
-    return [sampled.map((record) => readForCell(viewOf(record, "key"), () => reader.key(record))).filter(isThere), sampled.map((record) => readForCell(viewOf(record, "value"), () => reader.value(record))).filter(isThere)];
+    return [
+      sampled.map((record) => readForCell(viewOf(record, "key"), () => reader.key(record))).filter(isThere),
+      sampled.map((record) => readForCell(viewOf(record, "value"), () => reader.value(record))).filter(isThere),
+    ];
   }, [records, reader]);
   const hasLongKeys = keys.some(({ kind }) => kind === "json");
   const columns = useMemo(() => {
-    const all = columnsOf({ key: (record) => reader.key(withDates(record)), value: (record) => reader.value(withDates(record)) }, named === "" ? [] : named.split(/,(?=\/)/), { hasDays, hasLongKeys, isNarrow });
+    const all = columnsOf(
+      { key: (record) => reader.key(withDates(record)), value: (record) => reader.value(withDates(record)) },
+      named === "" ? [] : named.split(/,(?=\/)/),
+      { hasDays, hasLongKeys, isNarrow },
+    );
     // If only some columns are visible, these are more useful than the record's position.
-    return isNarrow ? [...all.filter(({ key }) => !PLACE.includes(key)), ...all.filter(({ key }) => PLACE.includes(key))] : all;
+    return isNarrow
+      ? [...all.filter(({ key }) => !PLACE.includes(key)), ...all.filter(({ key }) => PLACE.includes(key))]
+      : all;
   }, [reader, withDates, named, hasDays, hasLongKeys, isNarrow]);
   return (
     <>
       <div className={styles.hint}>
-        {formats.keyAs === undefined && <FormatHint of="keys" readings={keys} onFormat={(keyAs) => onFormats({ keyAs })} />}
+        {formats.keyAs === undefined && (
+          <FormatHint of="keys" readings={keys} onFormat={(keyAs) => onFormats({ keyAs })} />
+        )}
         {formats.as === undefined && <FormatHint of="values" readings={values} onFormat={(as) => onFormats({ as })} />}
       </div>
       <Table
@@ -68,7 +88,11 @@ interface Layout {
   isNarrow: boolean;
 }
 
-function columnsOf(reader: RecordReader, fields: string[], { hasDays, hasLongKeys, isNarrow }: Layout): Column<StoredRecord>[] {
+function columnsOf(
+  reader: RecordReader,
+  fields: string[],
+  { hasDays, hasLongKeys, isNarrow }: Layout,
+): Column<StoredRecord>[] {
   const valueOf = (record: StoredRecord) => readForCell(viewOf(record, "value"), () => reader.value(record));
   const time = (ms: number) => {
     if (isNarrow) return hasDays ? `${day(ms).slice("2026-".length)} ${clock(ms)}` : clock(ms);
@@ -81,11 +105,39 @@ function columnsOf(reader: RecordReader, fields: string[], { hasDays, hasLongKey
       width: isNarrow ? (hasDays ? "98px" : "60px") : hasDays ? "172px" : "96px",
       cell: ({ timestamp }) => <time title={recordTime(timestamp)}>{recordTime(timestamp, time)}</time>,
     },
-    { key: "partition", title: "Partition", width: "62px", numeric: true, cell: (record) => <span className="soft">{record.partition}</span> },
-    { key: "offset", title: "Offset", width: "92px", numeric: true, cell: (record) => <span className={styles.offset}>{record.offset}</span> },
-    { key: "key", title: "Key", width: isNarrow ? (hasLongKeys ? "220px" : "76px") : `minmax(96px, ${hasLongKeys ? 1 : 0.25}fr)`, cell: (record) => <Cell reading={readForCell(viewOf(record, "key"), () => reader.key(record))} none="–" /> },
-    ...fields.map((field): Column<StoredRecord> => ({ key: field, title: field.slice(1), hint: field, width: "minmax(110px, 0.3fr)", cell: (record) => <FieldCell reading={valueOf(record)} field={field} /> })),
-    { key: "value", title: "Value", width: isNarrow ? "minmax(160px, 1fr)" : "minmax(200px, 1fr)", cell: (record) => <Cell reading={valueOf(record)} none="tombstone" /> },
+    {
+      key: "partition",
+      title: "Partition",
+      width: "62px",
+      numeric: true,
+      cell: (record) => <span className="soft">{record.partition}</span>,
+    },
+    {
+      key: "offset",
+      title: "Offset",
+      width: "92px",
+      numeric: true,
+      cell: (record) => <span className={styles.offset}>{record.offset}</span>,
+    },
+    {
+      key: "key",
+      title: "Key",
+      width: isNarrow ? (hasLongKeys ? "220px" : "76px") : `minmax(96px, ${hasLongKeys ? 1 : 0.25}fr)`,
+      cell: (record) => <Cell reading={readForCell(viewOf(record, "key"), () => reader.key(record))} none="–" />,
+    },
+    ...fields.map((field): Column<StoredRecord> => ({
+      key: field,
+      title: field.slice(1),
+      hint: field,
+      width: "minmax(110px, 0.3fr)",
+      cell: (record) => <FieldCell reading={valueOf(record)} field={field} />,
+    })),
+    {
+      key: "value",
+      title: "Value",
+      width: isNarrow ? "minmax(160px, 1fr)" : "minmax(200px, 1fr)",
+      cell: (record) => <Cell reading={valueOf(record)} none="tombstone" />,
+    },
   ];
 }
 

@@ -55,11 +55,20 @@ export function RecordView({ record, topic, formats, onFormats }: RecordViewProp
   return <Parts record={record.data} reader={reader} formats={formats} onFormats={onFormats} />;
 }
 
-function Parts({ record, reader, formats, onFormats }: { record: StoredRecord; reader: RecordReader } & Pick<RecordViewProps, "formats" | "onFormats">) {
+function Parts({
+  record,
+  reader,
+  formats,
+  onFormats,
+}: { record: StoredRecord; reader: RecordReader } & Pick<RecordViewProps, "formats" | "onFormats">) {
   const [key, value] = useMemo(() => [reader.key(record), reader.value(record)] as const, [reader, record]);
   const shown = useDates([record], formats)(record);
   const [keyWithDates, valueWithDates] = useMemo(
-    () => [shown.decodedKey === record.decodedKey ? null : reader.key(shown), shown.decodedValue === record.decodedValue ? null : reader.value(shown)] as const,
+    () =>
+      [
+        shown.decodedKey === record.decodedKey ? null : reader.key(shown),
+        shown.decodedValue === record.decodedValue ? null : reader.value(shown),
+      ] as const,
     [reader, record, shown],
   );
   const headers = headersOf(record);
@@ -78,14 +87,32 @@ function Parts({ record, reader, formats, onFormats }: { record: StoredRecord; r
             {headers.map(([name, value], index) => (
               <div key={`${index} ${name}`} className={styles.header}>
                 <dt>{name}</dt>
-                <dd className="mono">{value === null ? <span className="soft">null</span> : inFull(read(value, PLAIN.auto))}</dd>
+                <dd className="mono">
+                  {value === null ? <span className="soft">null</span> : inFull(read(value, PLAIN.auto))}
+                </dd>
               </div>
             ))}
           </dl>
         </section>
       )}
-      <Part of="Key" reading={key} withDates={keyWithDates} size={sizeOf(record.key)} schemaId={record.decodedKey?.schemaId} format={formats.keyAs} onFormat={(keyAs) => onFormats({ keyAs })} />
-      <Part of="Value" reading={value} withDates={valueWithDates} size={sizeOf(record.value)} schemaId={record.decodedValue?.schemaId} format={formats.as} onFormat={(as) => onFormats({ as })} />
+      <Part
+        of="Key"
+        reading={key}
+        withDates={keyWithDates}
+        size={sizeOf(record.key)}
+        schemaId={record.decodedKey?.schemaId}
+        format={formats.keyAs}
+        onFormat={(keyAs) => onFormats({ keyAs })}
+      />
+      <Part
+        of="Value"
+        reading={value}
+        withDates={valueWithDates}
+        size={sizeOf(record.value)}
+        schemaId={record.decodedValue?.schemaId}
+        format={formats.as}
+        onFormat={(as) => onFormats({ as })}
+      />
     </>
   );
 }
@@ -111,10 +138,26 @@ function Part({ of, reading, withDates, size, schemaId, format, onFormat }: Part
         {schemaId !== undefined && <span className="soft">schema {schemaId}</span>}
         {size !== null && <FormatChoice of={of} label="read as" value={format} onChange={onFormat} />}
       </div>
-      {reading.kind === "bytes" && reading.why !== undefined && <p className={`${styles.note} ${styles.warning}`}>Shown as bytes: {reading.why}.</p>}
-      {reading.kind === "bytes" && reading.why === undefined && format === undefined && <Guesses reading={reading} onFormat={onFormat} />}
-      {withDates !== null && <p className={styles.note}>Dates and times are stored as numbers, which Copy keeps. Read as JSON to see them.</p>}
-      {size !== null && <LongText isTable={reading.kind === "bytes"} pieces={pieces} label={of.toLowerCase()} size={bytes(size)} copied={() => asStored(reading)} />}
+      {reading.kind === "bytes" && reading.why !== undefined && (
+        <p className={`${styles.note} ${styles.warning}`}>Shown as bytes: {reading.why}.</p>
+      )}
+      {reading.kind === "bytes" && reading.why === undefined && format === undefined && (
+        <Guesses reading={reading} onFormat={onFormat} />
+      )}
+      {withDates !== null && (
+        <p className={styles.note}>
+          Dates and times are stored as numbers, which Copy keeps. Read as JSON to see them.
+        </p>
+      )}
+      {size !== null && (
+        <LongText
+          isTable={reading.kind === "bytes"}
+          pieces={pieces}
+          label={of.toLowerCase()}
+          size={bytes(size)}
+          copied={() => asStored(reading)}
+        />
+      )}
     </section>
   );
 }

@@ -38,7 +38,11 @@ export function Records() {
   const [known, setKnown] = useState<StoredRecord | undefined>(undefined);
   const [offered, setOffered] = useState<string[] | null>(null);
   const fields = useMemo(() => pointersIn(search.columns), [search.columns]);
-  const go = useCallback((change: Partial<Record<keyof typeof search, unknown>>) => void navigate({ search: (old) => ({ ...old, ...change }) as typeof old, resetScroll: false }), [navigate]);
+  const go = useCallback(
+    (change: Partial<Record<keyof typeof search, unknown>>) =>
+      void navigate({ search: (old) => ({ ...old, ...change }) as typeof old, resetScroll: false }),
+    [navigate],
+  );
   const place = placeOf(search.record);
 
   const list: ListProps | null =
@@ -79,14 +83,26 @@ export function Records() {
             key={search.record}
             topic={topic.name}
             place={place}
-            known={known !== undefined && identity(known) === search.record && known.topic === topic.name ? known : undefined}
-            formats={{ ...(search.keyAs === undefined ? {} : { keyAs: search.keyAs }), ...(search.as === undefined ? {} : { as: search.as }) }}
+            known={
+              known !== undefined && identity(known) === search.record && known.topic === topic.name ? known : undefined
+            }
+            formats={{
+              ...(search.keyAs === undefined ? {} : { keyAs: search.keyAs }),
+              ...(search.as === undefined ? {} : { as: search.as }),
+            }}
             onFormats={go}
             onClose={() => go({ record: undefined })}
           />
         )}
       </div>
-      {offered !== null && <ColumnsDialog known={offered} chosen={fields} onChange={(chosen) => go({ columns: inOneWord(chosen) })} onClose={() => setOffered(null)} />}
+      {offered !== null && (
+        <ColumnsDialog
+          known={offered}
+          chosen={fields}
+          onChange={(chosen) => go({ columns: inOneWord(chosen) })}
+          onClose={() => setOffered(null)}
+        />
+      )}
     </div>
   );
 }

@@ -12,7 +12,15 @@ const EXAMPLES: [expression: string, meaning: string][] = [
 ];
 
 /** A search starts only when it is submitted, because it may read a whole topic. */
-export function SearchBox({ value, isTail, onSearch }: { value: string | undefined; isTail: boolean; onSearch: (expression: string | undefined) => void }) {
+export function SearchBox({
+  value,
+  isTail,
+  onSearch,
+}: {
+  value: string | undefined;
+  isTail: boolean;
+  onSearch: (expression: string | undefined) => void;
+}) {
   const [hasHelp, setHelp] = useState(false);
   const [typed, setTyped] = useState({ of: value, text: value ?? "" });
   const text = typed.of === value ? typed.text : (value ?? "");

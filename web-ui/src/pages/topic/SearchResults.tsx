@@ -33,11 +33,15 @@ export function SearchResults({ list }: { list: ListProps }) {
   const isNarrowed = query.partition === undefined && read.length > 0 && read.length < topic.partitions;
 
   const isWhole = from === undefined && to === undefined && query.partition === undefined;
-  const searchWhole = () => void navigate({ search: (old) => ({ ...old, from: undefined, to: undefined, partition: undefined }) });
-  const advice =
-    isWhole ? "The whole topic was searched. See Examples for the search syntax."
-    : <Button onClick={searchWhole}>Search the whole topic</Button>;
-  if (run.phase === "failed" && run.found.length === 0 && run.problem?.status === 400) return <ProblemNote problem={{ ...run.problem, title: "Invalid search" }} />;
+  const searchWhole = () =>
+    void navigate({ search: (old) => ({ ...old, from: undefined, to: undefined, partition: undefined }) });
+  const advice = isWhole ? (
+    "The whole topic was searched. See Examples for the search syntax."
+  ) : (
+    <Button onClick={searchWhole}>Search the whole topic</Button>
+  );
+  if (run.phase === "failed" && run.found.length === 0 && run.problem?.status === 400)
+    return <ProblemNote problem={{ ...run.problem, title: "Invalid search" }} />;
   return (
     <Panel
       title={`${plural(run.found.length, "record")} found`}
@@ -47,7 +51,11 @@ export function SearchResults({ list }: { list: ListProps }) {
           {isNarrowed && (
             <span>
               in {read.length === 1 ? "partition" : "partitions"} {read.join(" and ")}, where this key belongs{" "}
-              <Button look="quiet" title="Producers with a custom partitioner can write a key to any partition" onClick={() => void navigate({ search: (old) => ({ ...old, partition: "*" as const }), replace: true })}>
+              <Button
+                look="quiet"
+                title="Producers with a custom partitioner can write a key to any partition"
+                onClick={() => void navigate({ search: (old) => ({ ...old, partition: "*" as const }), replace: true })}
+              >
                 Search all partitions
               </Button>
             </span>
@@ -56,7 +64,9 @@ export function SearchResults({ list }: { list: ListProps }) {
       }
       actions={
         <>
-          {run.found.length > 0 && run.phase !== "running" && <ExportRecords topic={topic.name} reader={list.reader} shown={run.found} />}
+          {run.found.length > 0 && run.phase !== "running" && (
+            <ExportRecords topic={topic.name} reader={list.reader} shown={run.found} />
+          )}
           <Button onClick={() => list.onColumns(run.found)}>Columns</Button>
           {run.phase === "running" && <Button onClick={stop}>Stop</Button>}
           {(run.phase === "stopped" || run.phase === "limit" || run.phase === "failed") && (
@@ -82,7 +92,9 @@ function Progress({ run }: { run: SearchRun }) {
   const words = searchedWords(run);
   return (
     <>
-      {run.phase !== "end" && total !== null && <Bar share={total === 0 ? 1 : readOf(run) / total} level="accent" label={words} />}
+      {run.phase !== "end" && total !== null && (
+        <Bar share={total === 0 ? 1 : readOf(run) / total} level="accent" label={words} />
+      )}
       <span>{words}</span>
     </>
   );

@@ -33,7 +33,8 @@ export function Tail({ list }: { list: ListProps }) {
   // A browser does not reveal why a socket was rejected, but a page request with the same filter does.
   const check = useQuery({
     queryKey: ["tail filter", topic, search.filter],
-    queryFn: ({ signal }) => readRecords(topic, { from: "latest", limit: 1, filter: expressionsOf(search.filter) }, signal),
+    queryFn: ({ signal }) =>
+      readRecords(topic, { from: "latest", limit: 1, filter: expressionsOf(search.filter) }, signal),
     enabled: search.filter !== undefined || !mayRead,
     retry: false,
     gcTime: 0,
@@ -45,11 +46,15 @@ export function Tail({ list }: { list: ListProps }) {
     const held = new TailBuffer();
     buffer.current = held;
     setPaused(false);
-    const end = tail(topic, { from: TAIL_FROM, limit: 0, partition, filter: expressionsOf(search.filter) }, {
-      records: (records) => held.add(records),
-      skipped: () => held.noteSkipped(),
-      state: (next, detail) => setState(detail === undefined ? { state: next } : { state: next, detail }),
-    });
+    const end = tail(
+      topic,
+      { from: TAIL_FROM, limit: 0, partition, filter: expressionsOf(search.filter) },
+      {
+        records: (records) => held.add(records),
+        skipped: () => held.noteSkipped(),
+        state: (next, detail) => setState(detail === undefined ? { state: next } : { state: next, detail }),
+      },
+    );
     const timer = setInterval(() => setView(held.view(Date.now())), DRAW_MS);
     return () => {
       clearInterval(timer);
@@ -61,10 +66,15 @@ export function Tail({ list }: { list: ListProps }) {
     buffer.current.isPaused = shall;
     setPaused(shall);
   };
-  if (failureOf(check) !== null) return <Failure of={check} {...(failureOf(check)?.status === 400 ? { title: "Invalid filter" } : {})} />;
+  if (failureOf(check) !== null)
+    return <Failure of={check} {...(failureOf(check)?.status === 400 ? { title: "Invalid filter" } : {})} />;
   return (
     <Panel
-      title={<Status signal={state.state !== "live" ? "off" : isPaused ? "warn" : "ok"}>{isPaused ? "paused" : WORDS[state.state]}</Status>}
+      title={
+        <Status signal={state.state !== "live" ? "off" : isPaused ? "warn" : "ok"}>
+          {isPaused ? "paused" : WORDS[state.state]}
+        </Status>
+      }
       note={
         <>
           {perSecond(view.perSecond)}, {plural(view.seen, "record")} received

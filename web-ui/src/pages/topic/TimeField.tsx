@@ -39,12 +39,34 @@ export function TimeField({ label, value, onChange }: TimeFieldProps) {
         onKeyDown={(event) => event.key === "Enter" && take(event.currentTarget.value)}
         onBlur={(event) => take(event.currentTarget.value)}
       />
-      <button type="button" aria-label={`Pick the ${isEnd ? "end" : "start"}`} title="Pick a date and time" onClick={() => picker.current?.showPicker()}>
-        <svg width="14" height="14" viewBox="0 0 24 24" fill="none" stroke="currentColor" strokeWidth="2" aria-hidden="true">
+      <button
+        type="button"
+        aria-label={`Pick the ${isEnd ? "end" : "start"}`}
+        title="Pick a date and time"
+        onClick={() => picker.current?.showPicker()}
+      >
+        <svg
+          width="14"
+          height="14"
+          viewBox="0 0 24 24"
+          fill="none"
+          stroke="currentColor"
+          strokeWidth="2"
+          aria-hidden="true"
+        >
           <path d="M4 6h16v14H4zM4 10h16M8 3v4M16 3v4" />
         </svg>
       </button>
-      <input ref={picker} type="datetime-local" step={1} className={styles.picker} tabIndex={-1} aria-hidden="true" value={pickerValue(value)} onChange={(event) => event.target.value !== "" && take(event.target.value)} />
+      <input
+        ref={picker}
+        type="datetime-local"
+        step={1}
+        className={styles.picker}
+        tabIndex={-1}
+        aria-hidden="true"
+        value={pickerValue(value)}
+        onChange={(event) => event.target.value !== "" && take(event.target.value)}
+      />
       {refused !== null && (
         <small id={message} role="alert">
           “{refused}” is not a valid time. Try {TIME_EXAMPLES}

@@ -13,10 +13,37 @@ import { NoneVisible } from "../../design/NoneVisible";
 type Row = TopicDetail["groups"][string] & { name: string };
 
 const COLUMNS: Column<Row>[] = [
-  { key: "name", title: "Group", width: "minmax(200px, 2fr)", cell: (row) => <Link to="/groups/$group" params={{ group: row.name }}>{row.name}</Link> },
-  { key: "state", title: "State", width: "minmax(130px, 1fr)", cell: (row) => <Status signal={groupSignal(row.state)}>{groupStateWords(row.state)}</Status> },
-  { key: "records", title: "Lag (records)", width: "minmax(120px, 1fr)", numeric: true, cell: (row) => grouped(row.lagRecords) },
-  { key: "seconds", title: "Lag (time)", hint: "age of the oldest unread record", width: "minmax(110px, 1fr)", numeric: true, cell: (row) => seconds(row.lagSeconds) },
+  {
+    key: "name",
+    title: "Group",
+    width: "minmax(200px, 2fr)",
+    cell: (row) => (
+      <Link to="/groups/$group" params={{ group: row.name }}>
+        {row.name}
+      </Link>
+    ),
+  },
+  {
+    key: "state",
+    title: "State",
+    width: "minmax(130px, 1fr)",
+    cell: (row) => <Status signal={groupSignal(row.state)}>{groupStateWords(row.state)}</Status>,
+  },
+  {
+    key: "records",
+    title: "Lag (records)",
+    width: "minmax(120px, 1fr)",
+    numeric: true,
+    cell: (row) => grouped(row.lagRecords),
+  },
+  {
+    key: "seconds",
+    title: "Lag (time)",
+    hint: "age of the oldest unread record",
+    width: "minmax(110px, 1fr)",
+    numeric: true,
+    cell: (row) => seconds(row.lagSeconds),
+  },
 ];
 
 /** The consumer groups of the topic, highest lag first. */
@@ -27,13 +54,24 @@ export function TopicGroups() {
     .toSorted((left, right) => compareLong(right.lagRecords, left.lagRecords));
   return (
     <Panel flush>
-      {topic.offline > 0 ? <Notice>Groups that read only offline partitions are not listed.</Notice> : topic.groupsComplete === false && <GroupsNotMeasured />}
+      {topic.offline > 0 ? (
+        <Notice>Groups that read only offline partitions are not listed.</Notice>
+      ) : (
+        topic.groupsComplete === false && <GroupsNotMeasured />
+      )}
       <Table
         label={`Groups that read ${topic.name}`}
         columns={COLUMNS}
         count={rows.length}
         rowAt={(index) => rows[index]}
-        empty={<NoneVisible things="consumer groups" title={topic.groupsComplete === false ? "No consumer groups found" : "No consumer groups"}>Groups are listed here once they commit an offset for this topic.</NoneVisible>}
+        empty={
+          <NoneVisible
+            things="consumer groups"
+            title={topic.groupsComplete === false ? "No consumer groups found" : "No consumer groups"}
+          >
+            Groups are listed here once they commit an offset for this topic.
+          </NoneVisible>
+        }
       />
     </Panel>
   );

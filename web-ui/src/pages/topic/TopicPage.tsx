@@ -22,7 +22,9 @@ import { kept } from "./kept";
 import { RecordCount } from "./RecordCount";
 import styles from "./Topic.module.css";
 
-const ProduceDialog = lazy(() => import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })));
+const ProduceDialog = lazy(() =>
+  import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })),
+);
 const CreateTopic = lazy(() => import("../topics/CreateTopic").then((module) => ({ default: module.CreateTopic })));
 const ImportCsv = lazy(() => import("../csv/ImportCsv").then((module) => ({ default: module.ImportCsv })));
 const PurgeTopic = lazy(() => import("./PurgeTopic").then((module) => ({ default: module.PurgeTopic })));
@@ -51,7 +53,11 @@ export function useTopic(): TopicDetail {
 export function TopicPage() {
   const { topic: name } = route.useParams();
   const topic = useLive<TopicDetail>("topic", { name });
-  return topic.data === undefined ? <Pending of={topic} rows={12} /> : <ExistingTopic key={topic.data.id} about={topic.data} />;
+  return topic.data === undefined ? (
+    <Pending of={topic} rows={12} />
+  ) : (
+    <ExistingTopic key={topic.data.id} about={topic.data} />
+  );
 }
 
 /** Unmounts, with its dialogs, when the topic is deleted or recreated. */
@@ -86,7 +92,10 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
               )}
               {may("ALTER") && <Button onClick={() => setDialog("grow")}>Add partitions</Button>}
               {createsTopics && (
-                <Button onClick={() => setDialog("copy")} title="Create a topic with the same partitions, replicas and settings">
+                <Button
+                  onClick={() => setDialog("copy")}
+                  title="Create a topic with the same partitions, replicas and settings"
+                >
                   Create similar
                 </Button>
               )}
@@ -122,10 +131,16 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
           {compaction !== null && (
             <>
               <Fact name="Not compacted" title={compactionWords(compaction)}>
-                {compaction.failure == null ? dirtyShare(compaction) : <Status signal="warn">{dirtyShare(compaction)}</Status>}
+                {compaction.failure == null ? (
+                  dirtyShare(compaction)
+                ) : (
+                  <Status signal="warn">{dirtyShare(compaction)}</Status>
+                )}
               </Fact>
               <Fact name="Saved by compaction">{bytes(compaction.savedBytes)}</Fact>
-              <Fact name="Last compaction">{compaction.compactedMs == null ? "never" : ago(compaction.compactedMs, nowMs)}</Fact>
+              <Fact name="Last compaction">
+                {compaction.compactedMs == null ? "never" : ago(compaction.compactedMs, nowMs)}
+              </Fact>
             </>
           )}
           {about.worstLag !== null && about.worstLag !== undefined && (
@@ -140,9 +155,18 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
       </div>
       <nav className={styles.tabs} aria-label={`Views of ${name}`}>
         {TABS.filter((tab) => tab.name !== "Table" || about.cleanupPolicy.includes("compact")).map((tab) => (
-          <Link key={tab.to} to={tab.to} params={{ topic: name }} activeOptions={{ includeSearch: false }} activeProps={{ "aria-current": "page" }}>
+          <Link
+            key={tab.to}
+            to={tab.to}
+            params={{ topic: name }}
+            activeOptions={{ includeSearch: false }}
+            activeProps={{ "aria-current": "page" }}
+          >
             {tab.name}
-            {tab.name === "Groups" && (Object.keys(about.groups).length > 0 || (about.groupsComplete !== false && isRestricted !== true)) && <small>{Object.keys(about.groups).length}</small>}
+            {tab.name === "Groups" &&
+              (Object.keys(about.groups).length > 0 || (about.groupsComplete !== false && isRestricted !== true)) && (
+                <small>{Object.keys(about.groups).length}</small>
+              )}
           </Link>
         ))}
       </nav>
@@ -179,7 +203,13 @@ function DeleteTopic({ topic, onClose }: { topic: TopicDetail; onClose: () => vo
     >
       <label className={styles.typed}>
         Type the topic name to confirm
-        <input value={typed} onChange={(event) => setTyped(event.target.value)} spellCheck={false} autoComplete="off" placeholder={topic.name} />
+        <input
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
+          spellCheck={false}
+          autoComplete="off"
+          placeholder={topic.name}
+        />
       </label>
     </Confirm>
   );

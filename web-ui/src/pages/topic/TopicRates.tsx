@@ -21,7 +21,14 @@ export function TopicRates({ topic }: { topic: string }) {
         ) : values.every((value) => value == null) ? (
           <Empty title="No records measured" />
         ) : (
-          <Chart label={`Records into ${topic} per second`} stepMs={series.data.stepMs} endMs={series.data.endMs} format={perSecond} height={HEIGHT_PX} lines={[{ name: "records", values }]} />
+          <Chart
+            label={`Records into ${topic} per second`}
+            stepMs={series.data.stepMs}
+            endMs={series.data.endMs}
+            format={perSecond}
+            height={HEIGHT_PX}
+            lines={[{ name: "records", values }]}
+          />
         )}
       </div>
     </Panel>

@@ -14,12 +14,19 @@ const VALIDATION = "confluent.value.schema.validation";
 /** Shows whether the topic accepts values without a registered schema, which only a setting prevents. */
 function Enforcement({ topic }: { topic: string }) {
   const clusterId = useClusterId();
-  const settings = useQuery({ queryKey: ["settings", clusterId, topic], queryFn: () => settingsOf(clusterId!, topic), enabled: clusterId !== undefined });
+  const settings = useQuery({
+    queryKey: ["settings", clusterId, topic],
+    queryFn: () => settingsOf(clusterId!, topic),
+    enabled: clusterId !== undefined,
+  });
   const validation = settings.data?.find((setting) => setting.name === VALIDATION)?.value;
   if (validation === undefined) return <Failure of={settings} title="The topic's settings could not be loaded" />;
   return (
     <p className="soft">
-      {validation === "true" ? "Values without a registered schema are rejected" : "Producers can still write values without a registered schema"} (
+      {validation === "true"
+        ? "Values without a registered schema are rejected"
+        : "Producers can still write values without a registered schema"}{" "}
+      (
       <Link to="/topics/$topic/config" params={{ topic }}>
         {VALIDATION}
       </Link>
@@ -31,7 +38,10 @@ function Enforcement({ topic }: { topic: string }) {
 /** The schemas of the topic's values and keys, or how to add one. */
 export function TopicSchemas() {
   const topic = useTopic();
-  const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "topic", topic.name], queryFn: ({ signal }) => subjectsOfTopic(topic.name, signal) });
+  const subjects = useQuery({
+    queryKey: [...SCHEMAS_KEY, "topic", topic.name],
+    queryFn: ({ signal }) => subjectsOfTopic(topic.name, signal),
+  });
   if (subjects.data === undefined || failureOf(subjects) !== null) return <Pending of={subjects} rows={8} />;
   const values = subjects.data.find((row) => placeOf(row.subject)?.part === "values");
   const keys = subjects.data.find((row) => placeOf(row.subject)?.part === "keys");
@@ -41,7 +51,10 @@ export function TopicSchemas() {
       {values === undefined ? (
         <Panel title="Values">
           <Empty title="No schema">
-            <p>Without a schema, producers can write anything. You can infer a schema from the newest 1,000 records, if they are JSON.</p>
+            <p>
+              Without a schema, producers can write anything. You can infer a schema from the newest 1,000 records, if
+              they are JSON.
+            </p>
             <p className={styles.offers}>
               <Link to="/schemas/$subject" params={{ subject }} search={{ infer: true }} className={styles.action}>
                 Infer from records
@@ -73,7 +86,10 @@ export function TopicSchemas() {
 }
 
 function LatestSchema({ row }: { row: SubjectRow }) {
-  const subject = useQuery({ queryKey: [...SCHEMAS_KEY, "subject", row.subject], queryFn: ({ signal }) => readSubject(row.subject, signal) });
+  const subject = useQuery({
+    queryKey: [...SCHEMAS_KEY, "subject", row.subject],
+    queryFn: ({ signal }) => readSubject(row.subject, signal),
+  });
   const latest = subject.data?.versions.findLast((version) => version.deleted !== true);
   return (
     <>
@@ -84,7 +100,11 @@ function LatestSchema({ row }: { row: SubjectRow }) {
         </Link>
         , {LANGUAGE_NAMES[row.schemaType]}, compatibility {row.compatibility}
       </p>
-      {latest === undefined ? <Pending of={subject} rows={4} /> : <SchemaView version={latest} title={`Version ${latest.version}`} />}
+      {latest === undefined ? (
+        <Pending of={subject} rows={4} />
+      ) : (
+        <SchemaView version={latest} title={`Version ${latest.version}`} />
+      )}
     </>
   );
 }

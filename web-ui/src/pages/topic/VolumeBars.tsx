@@ -16,17 +16,36 @@ const route = getRouteApi("/topics/$topic/records");
 export function VolumeBars({ topic }: { topic: string }) {
   const search = route.useSearch();
   const navigate = route.useNavigate();
-  const volume = useQuery({ queryKey: ["volume", topic, search.span], queryFn: ({ signal }) => readVolume(topic, volumeQuery(search.span), signal), gcTime: 0, retry: false });
+  const volume = useQuery({
+    queryKey: ["volume", topic, search.span],
+    queryFn: ({ signal }) => readVolume(topic, volumeQuery(search.span), signal),
+    gcTime: 0,
+    retry: false,
+  });
   const span = namedSpan(search.span);
   const total = volume.data?.records.reduce((sum, each) => sum + each, 0);
   if (failureOf(volume) !== null) return <Failure of={volume} />;
   return (
     <Panel
-      title={total === undefined ? "Records over time" : `${volume.data?.exact === false ? "Up to " : ""}${plural(total, "record")} in this period`}
+      title={
+        total === undefined
+          ? "Records over time"
+          : `${volume.data?.exact === false ? "Up to " : ""}${plural(total, "record")} in this period`
+      }
       note={volume.data === undefined ? undefined : notes(volume.data)}
       actions={
         <>
-          <Segmented label="Time span" value={span ?? ""} options={SPAN_NAMES as string[]} onChange={(name) => void navigate({ search: (old) => ({ ...old, span: name === SPAN_DEFAULT ? undefined : name }), replace: true })} />
+          <Segmented
+            label="Time span"
+            value={span ?? ""}
+            options={SPAN_NAMES as string[]}
+            onChange={(name) =>
+              void navigate({
+                search: (old) => ({ ...old, span: name === SPAN_DEFAULT ? undefined : name }),
+                replace: true,
+              })
+            }
+          />
           <Button onClick={() => void volume.refetch()}>Refresh</Button>
         </>
       }
@@ -39,7 +58,15 @@ export function VolumeBars({ topic }: { topic: string }) {
           volume={volume.data}
           onChoose={(one, other) => {
             const chosen = selectedRange(volume.data, one, other);
-            void navigate({ search: (old) => ({ ...old, from: chosen.from, to: chosen.to, live: undefined, span: chosen.span ?? old.span }) });
+            void navigate({
+              search: (old) => ({
+                ...old,
+                from: chosen.from,
+                to: chosen.to,
+                live: undefined,
+                span: chosen.span ?? old.span,
+              }),
+            });
           }}
         />
       )}
@@ -84,9 +111,17 @@ function Bars({ volume, onChoose }: { volume: Volume; onChoose: (one: number, ot
     return () => ends.forEach((each) => window.removeEventListener(each, end));
   }, [isDragging]);
   const most = Math.max(1, ...volume.records);
-  const isDragged = (bar: number) => drag !== null && bar >= Math.min(drag.from, drag.to) && bar <= Math.max(drag.from, drag.to);
+  const isDragged = (bar: number) =>
+    drag !== null && bar >= Math.min(drag.from, drag.to) && bar <= Math.max(drag.from, drag.to);
   // One tab stop for all bars. The arrow keys move between them.
-  const stop = Math.min(reached ?? Math.max(0, volume.records.findLastIndex((records) => records > 0)), volume.records.length - 1);
+  const stop = Math.min(
+    reached ??
+      Math.max(
+        0,
+        volume.records.findLastIndex((records) => records > 0),
+      ),
+    volume.records.length - 1,
+  );
   const move = (event: React.KeyboardEvent<HTMLDivElement>) => {
     const last = volume.records.length - 1;
     const next = { ArrowRight: stop + 1, ArrowLeft: stop - 1, Home: 0, End: last }[event.key];
@@ -96,7 +131,14 @@ function Bars({ volume, onChoose }: { volume: Volume; onChoose: (one: number, ot
     event.currentTarget.querySelectorAll("button")[next]?.focus();
   };
   return (
-    <div ref={strip} className={styles.bars} role="toolbar" tabIndex={-1} aria-label="Records over time" onKeyDown={move}>
+    <div
+      ref={strip}
+      className={styles.bars}
+      role="toolbar"
+      tabIndex={-1}
+      aria-label="Records over time"
+      onKeyDown={move}
+    >
       {volume.records.map((records, bar) => {
         const words = `${dateTime(volume.fromMs + bar * volume.bucketMs)}: ${plural(records, "record")}`;
         return (

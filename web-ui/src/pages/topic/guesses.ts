@@ -10,7 +10,8 @@ export interface Guess {
   words: string;
 }
 
-const isDocument = (reading: Reading) => reading.kind === "json" && /^[[{]/.test(reading.json) && reading.json.length > "{}".length;
+const isDocument = (reading: Reading) =>
+  reading.kind === "json" && /^[[{]/.test(reading.json) && reading.json.length > "{}".length;
 
 export function guessesOf(reading: Reading, packed: PackedReaders): Guess[] {
   if (reading.kind !== "bytes") return [];

@@ -19,7 +19,15 @@ export type Logs = { starts: ReadonlyMap<number, bigint>; ends: ReadonlyMap<numb
 /** Newest first. */
 export function newestOf(records: StoredRecord[], count: number): StoredRecord[] {
   const timed = records.map((record) => ({ record, ms: Date.parse(record.timestamp) }));
-  return timed.toSorted((left, right) => right.ms - left.ms || right.record.partition - left.record.partition || right.record.offset - left.record.offset).slice(0, count).map(({ record }) => record);
+  return timed
+    .toSorted(
+      (left, right) =>
+        right.ms - left.ms ||
+        right.record.partition - left.record.partition ||
+        right.record.offset - left.record.offset,
+    )
+    .slice(0, count)
+    .map(({ record }) => record);
 }
 
 export async function readNewest(ask: Ask, count: number, partitions: number[], logs: Logs): Promise<StoredRecord[]> {
@@ -29,12 +37,18 @@ export async function readNewest(ask: Ask, count: number, partitions: number[], 
   const border = newest.length < count ? undefined : newest.at(-1);
   const mayHaveMore = (id: number) => {
     const own = first.filter(({ partition }) => partition === id);
-    return own.length >= few && (border === undefined || own.every(({ timestamp }) => Date.parse(timestamp) >= Date.parse(border.timestamp)));
+    return (
+      own.length >= few &&
+      (border === undefined || own.every(({ timestamp }) => Date.parse(timestamp) >= Date.parse(border.timestamp)))
+    );
   };
   const open = few === count ? [] : partitions.filter(mayHaveMore);
   if (open.length === 0) return newest;
   const known = new Set(first.map(identity));
-  return newestOf([...first, ...(await last(ask, count, open, logs)).filter((record) => !known.has(identity(record)))], count);
+  return newestOf(
+    [...first, ...(await last(ask, count, open, logs)).filter((record) => !known.has(identity(record)))],
+    count,
+  );
 }
 
 /**
@@ -46,7 +60,10 @@ async function last(ask: Ask, count: number, partitions: number[], { starts, end
   let offsets = count;
   for (let short = partitions; short.length > 0; offsets *= WIDER) {
     const again = new Set(short);
-    records = [...records.filter(({ partition }) => !again.has(partition)), ...(await behind(ask, offsets, count, short, ends))];
+    records = [
+      ...records.filter(({ partition }) => !again.has(partition)),
+      ...(await behind(ask, offsets, count, short, ends)),
+    ];
     const found = (id: number) => records.filter(({ partition }) => partition === id).length;
     const hasOlder = (id: number) => starts.has(id) && (ends.get(id) ?? 0n) - BigInt(offsets) > starts.get(id)!;
     short = short.filter((id) => found(id) < count && hasOlder(id));
@@ -55,7 +72,13 @@ async function last(ask: Ask, count: number, partitions: number[], { starts, end
 }
 
 /** All records within the last offsets. */
-async function behind(ask: Ask, offsets: number, count: number, partitions: number[], ends: ReadonlyMap<number, bigint>): Promise<StoredRecord[]> {
+async function behind(
+  ask: Ask,
+  offsets: number,
+  count: number,
+  partitions: number[],
+  ends: ReadonlyMap<number, bigint>,
+): Promise<StoredRecord[]> {
   const limit = Math.min(PAGE_RECORDS_MAX, count * partitions.length);
   const records: StoredRecord[] = [];
   let from = `-${offsets}`;

@@ -17,7 +17,8 @@ export const EXPORT_CHARS_MAX = 128_000_000;
 /** The offsets in a token such as `orders:0=43,1=17`, by partition. */
 export function placesOf(token: string): Map<number, bigint> {
   const places = new Map<number, bigint>();
-  for (const [, partition, offset] of token.slice(token.lastIndexOf(":") + 1).matchAll(/(\d+)=(\d+)/g)) places.set(Number(partition), BigInt(offset!));
+  for (const [, partition, offset] of token.slice(token.lastIndexOf(":") + 1).matchAll(/(\d+)=(\d+)/g))
+    places.set(Number(partition), BigInt(offset!));
   return places;
 }
 
@@ -50,7 +51,12 @@ export interface Portion {
  * requested, because a busy one would fill every page with later records.
  * @param stableEnds for a range that ends before `ends`: the token of the end offsets that are currently readable
  */
-export async function* readOn(ask: (from: string, partitions: number[] | undefined) => Promise<RecordPage>, from: string, ends: ReadonlyMap<number, bigint>, stableEnds?: () => Promise<string>): AsyncGenerator<Portion> {
+export async function* readOn(
+  ask: (from: string, partitions: number[] | undefined) => Promise<RecordPage>,
+  from: string,
+  ends: ReadonlyMap<number, bigint>,
+  stableEnds?: () => Promise<string>,
+): AsyncGenerator<Portion> {
   let page = await ask(from, undefined);
   let left = leftOf(page.next, ends);
   const total = left.offsets + page.records.length;
@@ -87,13 +93,31 @@ export function fileLines(format: ExportFormat, records: StoredRecord[], reader:
   const field = format === "rawCsv" ? rawCsvField : csvField;
   // A missing key or value is an empty field, an empty one is `""`.
   const cell = (reading: Reading): string => (reading.kind === "none" ? "" : field(inFull(reading)));
-  return records.map((record) => `${[record.partition, record.offset, hasTime(record.timestamp) ? record.timestamp : "", cell(reader.key(record)), cell(reader.value(record)), csvField(inOneLine(record.headers.json))].join(",")}\r\n`).join("");
+  return records
+    .map(
+      (record) =>
+        `${[record.partition, record.offset, hasTime(record.timestamp) ? record.timestamp : "", cell(reader.key(record)), cell(reader.value(record)), csvField(inOneLine(record.headers.json))].join(",")}\r\n`,
+    )
+    .join("");
 }
 
 /** The decoded view of a key or a value is added for readers. Producing ignores it. */
-function jsonLine({ topic, partition, offset, timestamp, key, value, decodedKey, decodedValue, headers, headerList }: StoredRecord): string {
+function jsonLine({
+  topic,
+  partition,
+  offset,
+  timestamp,
+  key,
+  value,
+  decodedKey,
+  decodedValue,
+  headers,
+  headerList,
+}: StoredRecord): string {
   const part = (name: string, bytes: StoredBytes | null, decoded: Decoded | null) =>
-    decoded === null ? `"${name}":${jsonOfStored(bytes)}` : `"${name}":${JSON.stringify(bytes)},"${name}_schema_id":${decoded.schemaId},"${name}_json":${inOneLine(decoded.json)}`;
+    decoded === null
+      ? `"${name}":${jsonOfStored(bytes)}`
+      : `"${name}":${JSON.stringify(bytes)},"${name}_schema_id":${decoded.schemaId},"${name}_json":${inOneLine(decoded.json)}`;
   const place = `"topic":${JSON.stringify(topic)},"partition":${partition},"offset":${offset},"timestamp":${hasTime(timestamp) ? `"${timestamp}"` : "null"}`;
   const ordered = headerList === null ? "" : `,"header_list":${inOneLine(headerList.json)}`;
   return `{${place},${part("key", key, decodedKey)},${part("value", value, decodedValue)},"headers":${inOneLine(headers.json)}${ordered}}`;
@@ -106,6 +130,10 @@ export function jsonOfStored(value: StoredBytes | null): string {
   if (value === null) return "null";
   const text = textOf(fromBase64(value.base64));
   if (text === null) return JSON.stringify(value);
-  const isItself = DOCUMENT_OR_NUMBER.test(text) && isJson(text) && text === inOneLine(text) && !(text.startsWith("{") && membersOf(text)[0]?.[0] === "base64");
+  const isItself =
+    DOCUMENT_OR_NUMBER.test(text) &&
+    isJson(text) &&
+    text === inOneLine(text) &&
+    !(text.startsWith("{") && membersOf(text)[0]?.[0] === "base64");
   return isItself ? text : JSON.stringify(text);
 }

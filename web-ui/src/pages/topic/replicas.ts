@@ -22,7 +22,14 @@ function isLate(partition: Partition, broker: number): boolean {
   return lag?.records != null && lag.records !== "0" && (lag.seconds ?? 0) >= LATE_SECONDS;
 }
 
-const ROLE_WORDS: Record<ReplicaRole, string> = { leader: "is leader", isr: "in sync", late: "replicating", elr: "eligible, not in sync", out: "out of sync", none: "no replica" };
+const ROLE_WORDS: Record<ReplicaRole, string> = {
+  leader: "is leader",
+  isr: "in sync",
+  late: "replicating",
+  elr: "eligible, not in sync",
+  out: "out of sync",
+  none: "no replica",
+};
 
 /** Uses "in sync" only for a replica that has all records. */
 export function replicaWords(partition: Partition, broker: number): string {
@@ -30,19 +37,35 @@ export function replicaWords(partition: Partition, broker: number): string {
   const records = partition.replicaLag?.[broker]?.records;
   if (role === "leader" || role === "none") return ROLE_WORDS[role];
   if (records == null) return role === "isr" ? ROLE_WORDS.isr : `${ROLE_WORDS[role]}, lag not measured`;
-  return records === "0" ? ROLE_WORDS[role] : `${role === "isr" ? ROLE_WORDS.late : ROLE_WORDS[role]}, ${plural(records, "record")} behind`;
+  return records === "0"
+    ? ROLE_WORDS[role]
+    : `${role === "isr" ? ROLE_WORDS.late : ROLE_WORDS[role]}, ${plural(records, "record")} behind`;
 }
 
 /** The follower with the highest lag, preferring one that is out of sync. Null if there are no followers. */
-export function worstFollower(partition: Partition): { broker: number; records: string | null | undefined; seconds: number | null | undefined } | null {
-  const followers = partition.replicas.filter((broker) => broker !== partition.leader).map((broker) => ({ broker, records: partition.replicaLag?.[broker]?.records, seconds: partition.replicaLag?.[broker]?.seconds }));
+export function worstFollower(
+  partition: Partition,
+): { broker: number; records: string | null | undefined; seconds: number | null | undefined } | null {
+  const followers = partition.replicas
+    .filter((broker) => broker !== partition.leader)
+    .map((broker) => ({
+      broker,
+      records: partition.replicaLag?.[broker]?.records,
+      seconds: partition.replicaLag?.[broker]?.seconds,
+    }));
   const isOut = (broker: number) => Number(!partition.isr.includes(broker));
-  return followers.toSorted((left, right) => isOut(right.broker) - isOut(left.broker) || compareLong(right.records, left.records))[0] ?? null;
+  return (
+    followers.toSorted(
+      (left, right) => isOut(right.broker) - isOut(left.broker) || compareLong(right.records, left.records),
+    )[0] ?? null
+  );
 }
 
 /** How long the slowest follower has been behind; null if the leader does not know. */
 export function worstLagSeconds(partition: Partition): number | null {
-  const known = Object.values(partition.replicaLag ?? {}).map((lag) => lag.seconds).filter((each): each is number => each !== null && each !== undefined);
+  const known = Object.values(partition.replicaLag ?? {})
+    .map((lag) => lag.seconds)
+    .filter((each): each is number => each !== null && each !== undefined);
   return known.length === 0 ? null : Math.max(...known);
 }
 

@@ -34,7 +34,14 @@ export interface SearchRun {
   problem: Problem | null;
 }
 
-export const NOTHING_YET: SearchRun = { phase: "running", found: [], readBefore: 0, progress: null, next: null, problem: null };
+export const NOTHING_YET: SearchRun = {
+  phase: "running",
+  found: [],
+  readBefore: 0,
+  progress: null,
+  next: null,
+  problem: null,
+};
 
 export function evolve(run: SearchRun, event: SearchEvent): SearchRun {
   switch (event.kind) {
@@ -62,13 +69,21 @@ function merged(held: StoredRecord[], fresh: StoredRecord[]): StoredRecord[] {
 /** Oldest first. Records with the same timestamp keep their partition order. */
 export function byTime(records: StoredRecord[]): StoredRecord[] {
   const timed = records.map((record) => ({ record, ms: Date.parse(record.timestamp) }));
-  return timed.toSorted((left, right) => left.ms - right.ms || left.record.partition - right.record.partition || left.record.offset - right.record.offset).map(({ record }) => record);
+  return timed
+    .toSorted(
+      (left, right) =>
+        left.ms - right.ms ||
+        left.record.partition - right.record.partition ||
+        left.record.offset - right.record.offset,
+    )
+    .map(({ record }) => record);
 }
 
 export const readOf = (run: SearchRun): number => run.readBefore + (run.progress?.records ?? 0);
 
 /** The total number of records to read; null until the server reports it. */
-export const totalOf = (run: SearchRun): number | null => (run.progress === null ? null : run.readBefore + run.progress.total);
+export const totalOf = (run: SearchRun): number | null =>
+  run.progress === null ? null : run.readBefore + run.progress.total;
 
 const MILLION = 1_000_000;
 const grouped = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, "\u202f");

@@ -18,7 +18,8 @@ export const LATEST_DEFAULT = 50;
  */
 export function parseFrom(from: string | undefined, partition: number | undefined, isSearch = false): StartAt {
   if (from === undefined && isSearch) return { start: "start", detail: "", partition };
-  if (from === undefined || /^-\d+$/.test(from)) return { start: "latest", detail: from?.slice(1) ?? String(LATEST_DEFAULT), partition };
+  if (from === undefined || /^-\d+$/.test(from))
+    return { start: "latest", detail: from?.slice(1) ?? String(LATEST_DEFAULT), partition };
   if (from === "earliest") return { start: "start", detail: "", partition };
   const place = /^(.+):(\d+)=(\d+)$/.exec(from);
   if (place !== null) return { start: "offset", detail: place[3]!, partition: Number(place[2]) };
@@ -27,7 +28,10 @@ export function parseFrom(from: string | undefined, partition: number | undefine
 }
 
 export function writeFrom(topic: string, at: StartAt, isSearch = false): string | undefined {
-  if (at.start === "latest") return at.detail === String(LATEST_DEFAULT) && !isSearch ? undefined : `-${Math.max(1, Number.parseInt(at.detail, 10) || LATEST_DEFAULT)}`;
+  if (at.start === "latest")
+    return at.detail === String(LATEST_DEFAULT) && !isSearch
+      ? undefined
+      : `-${Math.max(1, Number.parseInt(at.detail, 10) || LATEST_DEFAULT)}`;
   if (at.start === "start") return isSearch ? undefined : "earliest";
   if (at.start === "offset") return `${topic}:${at.partition ?? 0}=${/^\d+$/.test(at.detail) ? at.detail : "0"}`;
   return at.detail === "" ? undefined : at.detail;

@@ -14,7 +14,8 @@ const NUMBER = /^-?\d+$/;
 export function addressOf(bytes: Uint8Array): KeyAddress | null {
   if (bytes.length === 0) return null;
   const text = textOf(bytes);
-  if (text === null || DOTS.test(text) || UNSAFE.test(text)) return { segment: toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""), format: "base64" };
+  if (text === null || DOTS.test(text) || UNSAFE.test(text))
+    return { segment: toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""), format: "base64" };
   return NUMBER.test(text) ? { segment: text, format: "string" } : { segment: text };
 }
 

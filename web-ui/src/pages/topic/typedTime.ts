@@ -5,7 +5,8 @@ import { clockMs, day, zone } from "../../format/times";
  * The forms that the gateway parses itself: numbers, durations, `@TIME`, and times with an offset. It also rejects
  * implausible values.
  */
-const FOR_THE_GATEWAY = /^(?:s?@.+|-?(?:\d+(?:ms|[smhdw]))+|-?P[\dT-][\w.-]*|\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+(?:Z|[+-][\d:]+))$/i;
+const FOR_THE_GATEWAY =
+  /^(?:s?@.+|-?(?:\d+(?:ms|[smhdw]))+|-?P[\dT-][\w.-]*|\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+(?:Z|[+-][\d:]+))$/i;
 const CLOCK = /^(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,](\d{1,3}))?)?$/;
 const LOCAL = /^(\d{4})-(\d{1,2})-(\d{1,2})(?:[T ]+(\S+))?$/;
 
@@ -27,7 +28,9 @@ export function readTime(typed: string, nowMs: number, isEnd = false): string | 
     const now = new Date(nowMs);
     const today = new Date(now.getFullYear(), now.getMonth(), now.getDate(), ...clock).getTime();
     // A time of day that is still in the future refers to yesterday.
-    return iso(today <= nowMs ? today : new Date(now.getFullYear(), now.getMonth(), now.getDate() - 1, ...clock).getTime());
+    return iso(
+      today <= nowMs ? today : new Date(now.getFullYear(), now.getMonth(), now.getDate() - 1, ...clock).getTime(),
+    );
   }
   const local = LOCAL.exec(text);
   if (local === null) return null;
@@ -43,11 +46,17 @@ type Clock = [hours: number, minutes: number, seconds: number, milliseconds: num
 function clockOf(text: string): Clock | null {
   const parts = CLOCK.exec(text);
   if (parts === null) return null;
-  const clock: Clock = [Number(parts[1]), Number(parts[2]), Number(parts[3] ?? 0), Number((parts[4] ?? "0").padEnd(3, "0"))];
+  const clock: Clock = [
+    Number(parts[1]),
+    Number(parts[2]),
+    Number(parts[3] ?? 0),
+    Number((parts[4] ?? "0").padEnd(3, "0")),
+  ];
   return clock[0] < 24 && clock[1] < 60 && clock[2] < 60 ? clock : null;
 }
 
-const iso = (ms: number): string | null => (Number.isFinite(ms) && Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : null);
+const iso = (ms: number): string | null =>
+  Number.isFinite(ms) && Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : null;
 
 /** Shows how a time for the API was interpreted, with its zone; null for a duration or a number. */
 export function interpreted(word: string | null): string | null {
@@ -59,7 +68,9 @@ export function interpreted(word: string | null): string | null {
 export function shownTime(word: string): string {
   const ms = /^\d{4}-/.test(word) ? Date.parse(word) : Number.NaN;
   if (Number.isNaN(ms)) return word;
-  return `${day(ms)} ${clockMs(ms).replace(/\.000$/, "").replace(/^(\d\d:\d\d):00$/, "$1")}`;
+  return `${day(ms)} ${clockMs(ms)
+    .replace(/\.000$/, "")
+    .replace(/^(\d\d:\d\d):00$/, "$1")}`;
 }
 
 /**
@@ -68,5 +79,10 @@ export function shownTime(word: string): string {
  */
 export function pickerValue(word: string | undefined): string {
   const shown = word === undefined ? "" : shownTime(word);
-  return /^\d{4}-\d\d-\d\d \d\d:\d\d/.test(shown) ? shown.replace(" ", "T").replace(/\.\d+$/, "").replace(/(T\d\d:\d\d):00$/, "$1") : "";
+  return /^\d{4}-\d\d-\d\d \d\d:\d\d/.test(shown)
+    ? shown
+        .replace(" ", "T")
+        .replace(/\.\d+$/, "")
+        .replace(/(T\d\d:\d\d):00$/, "$1")
+    : "";
 }

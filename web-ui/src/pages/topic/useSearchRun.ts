@@ -64,12 +64,27 @@ export function useSearchRun(topic: string, query: ReadQuery): { run: SearchRun;
       });
       request.current = abort;
       draw();
-      readEvents(readPath(topic, { ...read, from: state.next ?? read.from }, "records"), (events) => {
-        take(eventsOf(events));
-        chars += events.reduce((sum, { data }) => sum + data.length, 0);
-        if (chars > FOUND_CHARS_MAX && state.phase === "running") abort.abort("stopped");
-      }, abort.signal).then(
-        () => state.phase === "running" && take([{ kind: "failed", problem: { title: "Search interrupted", status: 0, detail: "The gateway closed the response early. Select Continue to resume the search." } }]),
+      readEvents(
+        readPath(topic, { ...read, from: state.next ?? read.from }, "records"),
+        (events) => {
+          take(eventsOf(events));
+          chars += events.reduce((sum, { data }) => sum + data.length, 0);
+          if (chars > FOUND_CHARS_MAX && state.phase === "running") abort.abort("stopped");
+        },
+        abort.signal,
+      ).then(
+        () =>
+          state.phase === "running" &&
+          take([
+            {
+              kind: "failed",
+              problem: {
+                title: "Search interrupted",
+                status: 0,
+                detail: "The gateway closed the response early. Select Continue to resume the search.",
+              },
+            },
+          ]),
         (failure: unknown) => take([{ kind: "failed", problem: problemFrom(failure) }]),
       );
     },

@@ -33,9 +33,17 @@ const ZOOM_MS_MIN = 1_000;
  * The result of dragging over bars: read that range, and zoom in unless it is very short. A single bar is only a start
  * position.
  */
-export function selectedRange(volume: Volume, one: number, other: number): { from: string; to: string | undefined; span: string | undefined } {
+export function selectedRange(
+  volume: Volume,
+  one: number,
+  other: number,
+): { from: string; to: string | undefined; span: string | undefined } {
   const [first, last] = one <= other ? [one, other] : [other, one];
   const fromMs = volume.fromMs + first * volume.bucketMs;
   const toMs = volume.fromMs + (last + 1) * volume.bucketMs;
-  return { from: new Date(fromMs).toISOString(), to: first === last ? undefined : new Date(toMs).toISOString(), span: first === last || toMs - fromMs < ZOOM_MS_MIN ? undefined : `${fromMs}..${toMs}` };
+  return {
+    from: new Date(fromMs).toISOString(),
+    to: first === last ? undefined : new Date(toMs).toISOString(),
+    span: first === last || toMs - fromMs < ZOOM_MS_MIN ? undefined : `${fromMs}..${toMs}`,
+  };
 }

@@ -46,9 +46,24 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
   const replication = wholeNumber(replicas);
   const { settings, problem } = readSettings(lines);
   const isNamed = NAME.test(name) && name !== "." && name !== "..";
-  const isSound = clusterId !== undefined && (model === "" || definition !== undefined) && isNamed && partitionCount !== undefined && replication !== undefined && problem === null;
-  const modelHint = definition !== undefined ? `Uses the partitions, replicas and settings of ${model}` : model !== "" ? `Topic ${model} was not found` : "Optional. Copies its partition count, replication factor and settings, but not its records";
-  const command = taffrail("topic create", [name], { "-p": partitionCount ?? null, "-r": replication ?? null, "-c": settingPairs(settings) });
+  const isSound =
+    clusterId !== undefined &&
+    (model === "" || definition !== undefined) &&
+    isNamed &&
+    partitionCount !== undefined &&
+    replication !== undefined &&
+    problem === null;
+  const modelHint =
+    definition !== undefined
+      ? `Uses the partitions, replicas and settings of ${model}`
+      : model !== ""
+        ? `Topic ${model} was not found`
+        : "Optional. Copies its partition count, replication factor and settings, but not its records";
+  const command = taffrail("topic create", [name], {
+    "-p": partitionCount ?? null,
+    "-r": replication ?? null,
+    "-c": settingPairs(settings),
+  });
   return (
     <Confirm
       title={like === "" ? "Create a topic" : `Create a topic like ${like}`}
@@ -59,21 +74,55 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
       onDone={() => void navigate({ to: "/topics/$topic/records", params: { topic: name } })}
     >
       <div className={styles.form}>
-        <Field label="Name" hint={name !== "" && !isNamed ? "Up to 249 letters, digits, dots, hyphens and underscores" : "The name cannot be changed later"}>
-          <input value={name} onChange={(event) => setName(event.target.value.trim())} spellCheck={false} autoComplete="off" />
+        <Field
+          label="Name"
+          hint={
+            name !== "" && !isNamed
+              ? "Up to 249 letters, digits, dots, hyphens and underscores"
+              : "The name cannot be changed later"
+          }
+        >
+          <input
+            value={name}
+            onChange={(event) => setName(event.target.value.trim())}
+            spellCheck={false}
+            autoComplete="off"
+          />
         </Field>
         {like === "" && <TopicField label="Like topic" hint={modelHint} value={model} onChange={setModel} />}
         <Failure of={source} title={`The settings of ${model} could not be loaded`} />
         <div className={styles.pair}>
-          <Field label="Partitions" hint={partitionCount === undefined ? "Enter a positive integer" : "Can be increased later, not decreased"}>
-            <input inputMode="numeric" value={partitions} placeholder="cluster default" onChange={(event) => setPartitions(event.target.value)} />
+          <Field
+            label="Partitions"
+            hint={partitionCount === undefined ? "Enter a positive integer" : "Can be increased later, not decreased"}
+          >
+            <input
+              inputMode="numeric"
+              value={partitions}
+              placeholder="cluster default"
+              onChange={(event) => setPartitions(event.target.value)}
+            />
           </Field>
-          <Field label="Replicas" hint={replication === undefined ? "Enter a positive integer" : "The replication factor"}>
-            <input inputMode="numeric" value={replicas} placeholder="cluster default" onChange={(event) => setReplicas(event.target.value)} />
+          <Field
+            label="Replicas"
+            hint={replication === undefined ? "Enter a positive integer" : "The replication factor"}
+          >
+            <input
+              inputMode="numeric"
+              value={replicas}
+              placeholder="cluster default"
+              onChange={(event) => setReplicas(event.target.value)}
+            />
           </Field>
         </div>
         <Field label="Settings" hint={problem ?? "One per line. Other settings use the cluster default."}>
-          <textarea rows={Math.min(8, Math.max(2, lines.split("\n").length))} value={lines} placeholder="retention.ms=2d" onChange={(event) => setLines(event.target.value)} spellCheck={false} />
+          <textarea
+            rows={Math.min(8, Math.max(2, lines.split("\n").length))}
+            value={lines}
+            placeholder="retention.ms=2d"
+            onChange={(event) => setLines(event.target.value)}
+            spellCheck={false}
+          />
         </Field>
       </div>
     </Confirm>

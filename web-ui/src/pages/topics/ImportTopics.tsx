@@ -20,15 +20,24 @@ export function ImportTopics({ onClose }: { onClose: () => void }) {
       title="Import topics"
       onClose={onClose}
       wide
-      action={(plan) => (plan === undefined || plan.data.length === 0 ? "Import" : `Import ${plural(plan.data.length, "topic")}`)}
+      action={(plan) =>
+        plan === undefined || plan.data.length === 0 ? "Import" : `Import ${plural(plan.data.length, "topic")}`
+      }
       change={change}
       apply={(plan) => (plan.data.length === 0 ? null : change)}
       command={taffrail("topic import", [chosen?.name ?? "topics.json"])}
     >
       {(plan) => (
         <>
-          <p>Creates the topics in the file, adds partitions and changes settings. No topics are deleted, and topics that are not in the file are not changed.</p>
-          <FileField hint="A file in the format of “Export”. If you edit the file, select it again." accept=".json,application/json" onChange={setChosen} />
+          <p>
+            Creates the topics in the file, adds partitions and changes settings. No topics are deleted, and topics that
+            are not in the file are not changed.
+          </p>
+          <FileField
+            hint="A file in the format of “Export”. If you edit the file, select it again."
+            accept=".json,application/json"
+            onChange={setChosen}
+          />
           {plan !== undefined && <Preview plan={plan} />}
         </>
       )}
@@ -39,9 +48,7 @@ export function ImportTopics({ onClose }: { onClose: () => void }) {
 function Preview({ plan }: { plan: TopicImport }) {
   return (
     <>
-      <p role="status">
-        {plan.data.length === 0 ? "All topics already match the file." : countsOf(plan)}
-      </p>
+      <p role="status">{plan.data.length === 0 ? "All topics already match the file." : countsOf(plan)}</p>
       {plan.data.length > 0 && (
         <ul className={styles.preview} aria-label="Changes">
           {plan.data.map((topic) => (
@@ -59,14 +66,18 @@ function countsOf(plan: TopicImport): string {
     [plan.changed_count, "changed"],
     [plan.unchanged_count, "unchanged"],
   ] as const;
-  return `Topics: ${counts.filter(([count]) => count > 0).map(([count, word]) => `${grouped(count)} ${word}`).join(", ")}`;
+  return `Topics: ${counts
+    .filter(([count]) => count > 0)
+    .map(([count, word]) => `${grouped(count)} ${word}`)
+    .join(", ")}`;
 }
 
 function ChangedTopic({ topic }: { topic: ImportedTopic }) {
   return (
     <li>
       <p>
-        <b>{topic.topic_name}</b> {topic.is_new && <Tag tone="accent">new</Tag>} {topic.may_delete_records && <Tag tone="warn">deletes older records</Tag>}
+        <b>{topic.topic_name}</b> {topic.is_new && <Tag tone="accent">new</Tag>}{" "}
+        {topic.may_delete_records && <Tag tone="warn">deletes older records</Tag>}
       </p>
       <ul>
         {topic.changes.map((difference) => (

@@ -23,7 +23,9 @@ const route = getRouteApi("/topics");
 
 function stateWords(topic: Topic): string {
   if (topic.offline > 0) return `${plural(topic.offline, "partition")} offline`;
-  return topic.underReplicated > 0 ? `${plural(topic.underReplicated, "partition")} under-replicated` : "all replicas in sync";
+  return topic.underReplicated > 0
+    ? `${plural(topic.underReplicated, "partition")} under-replicated`
+    : "all replicas in sync";
 }
 
 const COLUMNS: Column<Topic>[] = [
@@ -43,12 +45,56 @@ const COLUMNS: Column<Topic>[] = [
       </span>
     ),
   },
-  { key: "partitions", title: "Partitions", width: "92px", numeric: true, sortable: true, cell: (topic) => topic.partitions },
-  { key: "replicas", title: "Replicas", hint: "with one replica, the loss of a broker stops the topic", width: "84px", numeric: true, sortable: true, cell: (topic) => topic.replicationFactor },
-  { key: "records", title: "Records in", width: "96px", numeric: true, sortable: true, cell: (topic) => quiet(topic.recordsInPerS, perSecond) },
-  { key: "bytes", title: "Bytes in", width: "100px", numeric: true, sortable: true, cell: (topic) => quiet(topic.bytesInPerS, bytesPerSecond) },
-  { key: "size", title: "Size", hint: "size on the leaders' disks", width: "90px", numeric: true, sortable: true, cell: (topic) => bytes(topic.sizeBytes) },
-  { key: "retention", title: "Retention", hint: "retention.ms", width: "84px", numeric: true, cell: (topic) => <span className="soft">{duration(topic.retentionMs)}</span> },
+  {
+    key: "partitions",
+    title: "Partitions",
+    width: "92px",
+    numeric: true,
+    sortable: true,
+    cell: (topic) => topic.partitions,
+  },
+  {
+    key: "replicas",
+    title: "Replicas",
+    hint: "with one replica, the loss of a broker stops the topic",
+    width: "84px",
+    numeric: true,
+    sortable: true,
+    cell: (topic) => topic.replicationFactor,
+  },
+  {
+    key: "records",
+    title: "Records in",
+    width: "96px",
+    numeric: true,
+    sortable: true,
+    cell: (topic) => quiet(topic.recordsInPerS, perSecond),
+  },
+  {
+    key: "bytes",
+    title: "Bytes in",
+    width: "100px",
+    numeric: true,
+    sortable: true,
+    cell: (topic) => quiet(topic.bytesInPerS, bytesPerSecond),
+  },
+  {
+    key: "size",
+    title: "Size",
+    hint: "size on the leaders' disks",
+    width: "90px",
+    numeric: true,
+    sortable: true,
+    cell: (topic) => bytes(topic.sizeBytes),
+  },
+  {
+    key: "retention",
+    title: "Retention",
+    hint: "retention.ms",
+    width: "84px",
+    numeric: true,
+    cell: (topic) => <span className="soft">{duration(topic.retentionMs)}</span>,
+  },
   {
     key: "lag",
     title: "Highest lag",
@@ -83,7 +129,8 @@ export function Topics() {
   const { createsTopics } = useSession();
   const [dialog, setDialog] = useState<"create" | "import" | null>(null);
   const rows = usePagedRows<Topic>("topics", { q, sort, order, internal });
-  const go = (change: Partial<typeof chosen>) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
+  const go = (change: Partial<typeof chosen>) =>
+    void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
 
   return (
     <>
@@ -93,11 +140,20 @@ export function Topics() {
           <>
             <Search value={q} placeholder="Search topics" onChange={(text) => go({ q: text || undefined })} />
             <label className={styles.check}>
-              <input type="checkbox" checked={internal} onChange={(event) => go({ internal: event.target.checked || undefined })} />
+              <input
+                type="checkbox"
+                checked={internal}
+                onChange={(event) => go({ internal: event.target.checked || undefined })}
+              />
               internal
             </label>
             {clusterId !== undefined && (
-              <a href={prefix + definitionsPath(clusterId)} download="topics.json" className={styles.action} title="Partitions, replicas and settings of all topics, as a file">
+              <a
+                href={prefix + definitionsPath(clusterId)}
+                download="topics.json"
+                className={styles.action}
+                title="Partitions, replicas and settings of all topics, as a file"
+              >
                 Export
               </a>
             )}
@@ -112,7 +168,8 @@ export function Topics() {
           </>
         }
       >
-        {rows.total !== undefined && (q === "" ? plural(rows.total, "topic") : `${plural(rows.total, "topic")} matching “${q}”`)}
+        {rows.total !== undefined &&
+          (q === "" ? plural(rows.total, "topic") : `${plural(rows.total, "topic")} matching “${q}”`)}
       </PageHead>
       {rows.problem !== null ? (
         <ProblemNote problem={rows.problem} />
@@ -129,7 +186,11 @@ export function Topics() {
             onRange={rows.onRange}
             empty={
               <NoneVisible things="topics" title={q === "" ? "No topics yet" : `No topic matches “${q}”`}>
-                {q === "" ? <Link to="/playground">Create a topic in the playground</Link> : "Select “internal” to include internal topics."}
+                {q === "" ? (
+                  <Link to="/playground">Create a topic in the playground</Link>
+                ) : (
+                  "Select “internal” to include internal topics."
+                )}
               </NoneVisible>
             }
           />

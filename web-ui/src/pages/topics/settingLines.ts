@@ -21,6 +21,7 @@ export function readSettings(text: string): SettingLines {
   return { settings, problem: null };
 }
 
-export const settingPairs = (settings: Record<string, string>): string[] => Object.entries(settings).map(([name, value]) => `${name}=${value}`);
+export const settingPairs = (settings: Record<string, string>): string[] =>
+  Object.entries(settings).map(([name, value]) => `${name}=${value}`);
 
 export const writeSettings = (settings: Record<string, string>): string => settingPairs(settings).join("\n");

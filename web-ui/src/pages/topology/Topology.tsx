@@ -19,7 +19,8 @@ export function Topology() {
   return (
     <>
       <PageHead title="Topology">
-        {plural(Object.keys(gateways).length, "gateway")}, {plural(Object.keys(brokers).length, "broker")} and {plural(Object.keys(controllers).length, "controller")}
+        {plural(Object.keys(gateways).length, "gateway")}, {plural(Object.keys(brokers).length, "broker")} and{" "}
+        {plural(Object.keys(controllers).length, "controller")}
       </PageHead>
       <Panel>
         <div className={styles.scroll} tabIndex={0} role="region" aria-label="Topology">
@@ -42,7 +43,12 @@ function Picture({ nodes }: { nodes: Nodes }) {
   const most = Math.max(1, ...boxes.flatMap(({ broker }) => [broker.bytesInPerS ?? 0, broker.bytesOutPerS ?? 0]));
   const leader = controllers.find((box) => nodes.controllers[box.id]?.leader);
   return (
-    <svg viewBox={`0 0 ${width} ${height}`} className={styles.picture} role="group" aria-label="Nodes and the traffic between them">
+    <svg
+      viewBox={`0 0 ${width} ${height}`}
+      className={styles.picture}
+      role="group"
+      aria-label="Nodes and the traffic between them"
+    >
       <rect x={door.x} y={door.y} width={door.width} height={door.height} rx="10" className={styles.rack} />
       <text x={door.x + 14} y={door.y + 20} className={styles.rackName}>
         Gateways and Kafka clients
@@ -53,8 +59,12 @@ function Picture({ nodes }: { nodes: Nodes }) {
         const share = (index + 1) / (boxes.length + 1);
         return (
           <g key={box.id}>
-            {bytesInPerS > 0 && <path d={curve(door, box, -8, share)} className={styles.in} strokeWidth={band(bytesInPerS, most)} />}
-            {bytesOutPerS > 0 && <path d={curve(door, box, 8, share)} className={styles.out} strokeWidth={band(bytesOutPerS, most)} />}
+            {bytesInPerS > 0 && (
+              <path d={curve(door, box, -8, share)} className={styles.in} strokeWidth={band(bytesInPerS, most)} />
+            )}
+            {bytesOutPerS > 0 && (
+              <path d={curve(door, box, 8, share)} className={styles.out} strokeWidth={band(bytesOutPerS, most)} />
+            )}
           </g>
         );
       })}
@@ -66,7 +76,14 @@ function Picture({ nodes }: { nodes: Nodes }) {
             {rack.id}
           </text>
           {rack.brokers.map((box) => (
-            <Card key={box.id} box={box} signal={brokerSignal(box.broker.state)} title={`Broker ${box.id}`} tag={box.broker.state === "up" ? null : brokerStateWords(box.broker.state)} onClick={() => void navigate({ to: "/brokers/$broker", params: { broker: box.id } })}>
+            <Card
+              key={box.id}
+              box={box}
+              signal={brokerSignal(box.broker.state)}
+              title={`Broker ${box.id}`}
+              tag={box.broker.state === "up" ? null : brokerStateWords(box.broker.state)}
+              onClick={() => void navigate({ to: "/brokers/$broker", params: { broker: box.id } })}
+            >
               {`${plural(box.broker.leaders, "leader")}, ${plural(box.broker.replicas, "replica")}`}
               {throughputWords(box.broker)}
             </Card>
@@ -85,7 +102,13 @@ function Picture({ nodes }: { nodes: Nodes }) {
       {controllers.map((box) => {
         const controller = nodes.controllers[box.id]!;
         return (
-          <Card key={box.id} box={box} signal={controller.up == null ? "off" : controller.up ? "ok" : "bad"} title={`Controller ${box.id}`} tag={controller.leader ? "leader" : null}>
+          <Card
+            key={box.id}
+            box={box}
+            signal={controller.up == null ? "off" : controller.up ? "ok" : "bad"}
+            title={`Controller ${box.id}`}
+            tag={controller.leader ? "leader" : null}
+          >
             {`term ${controller.term}`}
             {controller.host == null ? "single controller" : `${controller.host}:${controller.port}`}
           </Card>
@@ -102,10 +125,38 @@ const SIGNS: Record<Signal, ReactNode> = {
   off: <circle cx="18" cy="21" r="4" fill="none" stroke="currentColor" strokeWidth="1.800" />,
 };
 
-function Card({ box, signal, title, tag, children, onClick }: { box: Box; signal: Signal; title: string; tag: string | null; children: [string, string]; onClick?: () => void }) {
-  const press = onClick === undefined ? {} : { role: "link", tabIndex: 0, onClick, onKeyDown: (event: React.KeyboardEvent) => event.key === "Enter" && onClick() };
+function Card({
+  box,
+  signal,
+  title,
+  tag,
+  children,
+  onClick,
+}: {
+  box: Box;
+  signal: Signal;
+  title: string;
+  tag: string | null;
+  children: [string, string];
+  onClick?: () => void;
+}) {
+  const press =
+    onClick === undefined
+      ? {}
+      : {
+          role: "link",
+          tabIndex: 0,
+          onClick,
+          onKeyDown: (event: React.KeyboardEvent) => event.key === "Enter" && onClick(),
+        };
   return (
-    <g transform={`translate(${box.x} ${box.y})`} className={styles.card} data-signal={signal} data-pressable={onClick !== undefined} {...press}>
+    <g
+      transform={`translate(${box.x} ${box.y})`}
+      className={styles.card}
+      data-signal={signal}
+      data-pressable={onClick !== undefined}
+      {...press}
+    >
       <rect width={box.width} height={box.height} rx="8" />
       <g className={styles.sign}>{SIGNS[signal]}</g>
       <text x="32" y="25.500" className={styles.title}>

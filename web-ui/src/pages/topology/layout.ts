@@ -54,7 +54,13 @@ export function layout(nodes: Nodes): Layout {
       y,
       width: CARD.width + 2 * RACK_PAD,
       height,
-      brokers: brokers.map(([id, broker], index) => ({ id, broker, x: rackX + RACK_PAD, y: y + RACK_HEAD + index * (CARD.height + GAP), ...CARD })),
+      brokers: brokers.map(([id, broker], index) => ({
+        id,
+        broker,
+        x: rackX + RACK_PAD,
+        y: y + RACK_HEAD + index * (CARD.height + GAP),
+        ...CARD,
+      })),
     });
     y += height + GAP;
   }
@@ -64,8 +70,21 @@ export function layout(nodes: Nodes): Layout {
   const height = Math.max(y, Math.max(2, gateways.length, controllers.length) * (CARD.height + GAP) + 2 * RACK_HEAD);
   const inDoor = column(gateways, RACK_PAD + 1, height);
   const top = Math.min(height / 2 - CARD.height, ...inDoor.map((box) => box.y)) - RACK_HEAD;
-  const door = { id: "door", x: 1, y: top, width: CARD.width + 2 * RACK_PAD, height: Math.max(2 * CARD.height, inDoor.length * (CARD.height + GAP) - GAP) + RACK_HEAD + RACK_PAD };
-  return { width: WIDTH, height, racks, door, gateways: inDoor, controllers: column(controllers, WIDTH - CARD.width - 1, height) };
+  const door = {
+    id: "door",
+    x: 1,
+    y: top,
+    width: CARD.width + 2 * RACK_PAD,
+    height: Math.max(2 * CARD.height, inDoor.length * (CARD.height + GAP) - GAP) + RACK_HEAD + RACK_PAD,
+  };
+  return {
+    width: WIDTH,
+    height,
+    racks,
+    door,
+    gateways: inDoor,
+    controllers: column(controllers, WIDTH - CARD.width - 1, height),
+  };
 }
 
 const BAND_PX_MIN = 1.5;

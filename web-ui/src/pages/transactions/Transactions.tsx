@@ -28,7 +28,11 @@ function Partitions({ partitions }: Pick<OpenTransaction, "partitions">) {
       {partitions.slice(0, NAMED_MAX).map(({ topic, partition, startOffset }, index) => (
         <span key={`${topic}-${partition}`}>
           {index > 0 && ", "}
-          <Link to="/topics/$topic/records" params={{ topic }} search={{ partition, ...(startOffset == null ? {} : { from: `${topic}:${partition}=${startOffset}` }) }}>
+          <Link
+            to="/topics/$topic/records"
+            params={{ topic }}
+            search={{ partition, ...(startOffset == null ? {} : { from: `${topic}:${partition}=${startOffset}` }) }}
+          >
             {topic}-{partition}
           </Link>
         </span>
@@ -46,13 +50,56 @@ export function Transactions() {
   const [chosen, setChosen] = useState<OpenTransaction | null>(null);
 
   const columns: Column<OpenTransaction>[] = [
-    { key: "id", title: "Transactional ID", width: "minmax(180px, 1.4fr)", cell: (row) => (row.id == null ? <Tag tone="bad">unknown to coordinators</Tag> : <span className={styles.name}>{row.id}</span>) },
-    { key: "state", title: "State", width: "110px", cell: (row) => <Status signal={stateOf(row.state).signal}>{stateOf(row.state).words}</Status> },
-    { key: "age", title: "Open for", width: "92px", numeric: true, cell: (row) => duration(Math.max(0, nowMs - row.startMs)) },
-    { key: "timeout", title: "Timeout", hint: "the coordinator aborts the transaction after this time", width: "82px", numeric: true, cell: (row) => <span className="soft">{row.timeoutMs == null ? "none" : duration(row.timeoutMs)}</span> },
-    { key: "held", title: "Held back", hint: "records in its partitions that read_committed consumers cannot read yet", width: "100px", numeric: true, cell: (row) => grouped(String(heldRecords(row))) },
-    { key: "partitions", title: "Partitions", width: "minmax(200px, 1.6fr)", cell: (row) => <Partitions partitions={row.partitions} /> },
-    { key: "producer", title: "Producer", hint: "producer ID and epoch", width: "100px", numeric: true, cell: (row) => <span className="soft">{`${row.producerId} / ${row.producerEpoch}`}</span> },
+    {
+      key: "id",
+      title: "Transactional ID",
+      width: "minmax(180px, 1.4fr)",
+      cell: (row) =>
+        row.id == null ? <Tag tone="bad">unknown to coordinators</Tag> : <span className={styles.name}>{row.id}</span>,
+    },
+    {
+      key: "state",
+      title: "State",
+      width: "110px",
+      cell: (row) => <Status signal={stateOf(row.state).signal}>{stateOf(row.state).words}</Status>,
+    },
+    {
+      key: "age",
+      title: "Open for",
+      width: "92px",
+      numeric: true,
+      cell: (row) => duration(Math.max(0, nowMs - row.startMs)),
+    },
+    {
+      key: "timeout",
+      title: "Timeout",
+      hint: "the coordinator aborts the transaction after this time",
+      width: "82px",
+      numeric: true,
+      cell: (row) => <span className="soft">{row.timeoutMs == null ? "none" : duration(row.timeoutMs)}</span>,
+    },
+    {
+      key: "held",
+      title: "Held back",
+      hint: "records in its partitions that read_committed consumers cannot read yet",
+      width: "100px",
+      numeric: true,
+      cell: (row) => grouped(String(heldRecords(row))),
+    },
+    {
+      key: "partitions",
+      title: "Partitions",
+      width: "minmax(200px, 1.6fr)",
+      cell: (row) => <Partitions partitions={row.partitions} />,
+    },
+    {
+      key: "producer",
+      title: "Producer",
+      hint: "producer ID and epoch",
+      width: "100px",
+      numeric: true,
+      cell: (row) => <span className="soft">{`${row.producerId} / ${row.producerEpoch}`}</span>,
+    },
     {
       key: "abort",
       title: <span className="visually-hidden">Action</span>,
@@ -71,7 +118,8 @@ export function Transactions() {
     <>
       <PageHead title="Transactions">
         {total > 0 && `${plural(total, "open transaction")}`}
-        {heldBack > 0 && ` · read_committed consumers are waiting for ${plural(heldBackRecords, "record")} in ${plural(heldBack, "partition")}`}
+        {heldBack > 0 &&
+          ` · read_committed consumers are waiting for ${plural(heldBackRecords, "record")} in ${plural(heldBack, "partition")}`}
       </PageHead>
       <Panel flush>
         {total > items.length && <Notice>Only the oldest {grouped(items.length)} transactions are listed.</Notice>}
@@ -84,7 +132,8 @@ export function Transactions() {
           height="calc(100vh - 168px)"
           empty={
             <NoneVisible things="open transactions" title="No open transactions">
-              A producer with a <code>transactional.id</code> is listed here from its first record until it commits or aborts. Until then, <code>read_committed</code> consumers cannot read past that record.
+              A producer with a <code>transactional.id</code> is listed here from its first record until it commits or
+              aborts. Until then, <code>read_committed</code> consumers cannot read past that record.
             </NoneVisible>
           }
         />
@@ -96,13 +145,23 @@ export function Transactions() {
           action="Abort transaction"
           isDanger
           change={clusterId === undefined ? null : abortTransaction(clusterId, chosen)}
-          mismatch={(plan) => (isSameTransaction(chosen, plan.targets[0]) ? null : "The selected transaction has ended, and its producer has started another one. Close this dialog, and check the list.")}
+          mismatch={(plan) =>
+            isSameTransaction(chosen, plan.targets[0])
+              ? null
+              : "The selected transaction has ended, and its producer has started another one. Close this dialog, and check the list."
+          }
           command={abortCommand(chosen)}
         >
           {chosen.id == null ? (
-            <p>This transaction is hanging: no coordinator will complete it. Aborting writes an abort marker to its partition, which unblocks read_committed consumers. They skip its records.</p>
+            <p>
+              This transaction is hanging: no coordinator will complete it. Aborting writes an abort marker to its
+              partition, which unblocks read_committed consumers. They skip its records.
+            </p>
           ) : (
-            <p>read_committed consumers skip the transaction's records and continue after them. The producer is fenced: restart it if it is still running.</p>
+            <p>
+              read_committed consumers skip the transaction's records and continue after them. The producer is fenced:
+              restart it if it is still running.
+            </p>
           )}
         </Confirm>
       )}

@@ -15,17 +15,36 @@ import { attemptSignal, resultOf, webhookSignal } from "./webhookState";
 const REFRESH_MS = 3_000;
 
 const COLUMNS: Column<Attempt>[] = [
-  { key: "time", title: "Time", width: "120px", cell: (row) => <span title={dateTime(Date.parse(row.time))}>{clockMs(Date.parse(row.time))}</span> },
+  {
+    key: "time",
+    title: "Time",
+    width: "120px",
+    cell: (row) => <span title={dateTime(Date.parse(row.time))}>{clockMs(Date.parse(row.time))}</span>,
+  },
   { key: "partition", title: "Partition", width: "80px", numeric: true, cell: (row) => row.partition },
   { key: "offset", title: "Offset", width: "100px", numeric: true, cell: (row) => row.offset ?? "test" },
-  { key: "outcome", title: "Outcome", width: "130px", cell: (row) => <Status signal={attemptSignal(row)}>{row.outcome}</Status> },
+  {
+    key: "outcome",
+    title: "Outcome",
+    width: "130px",
+    cell: (row) => <Status signal={attemptSignal(row)}>{row.outcome}</Status>,
+  },
   { key: "duration", title: "Duration", width: "90px", numeric: true, cell: (row) => milliseconds(row.duration_ms) },
-  { key: "result", title: "Response", width: "minmax(240px, 1fr)", cell: (row) => <span title={resultOf(row)}>{resultOf(row)}</span> },
+  {
+    key: "result",
+    title: "Response",
+    width: "minmax(240px, 1fr)",
+    cell: (row) => <span title={resultOf(row)}>{resultOf(row)}</span>,
+  },
 ];
 
 /** One webhook, with a test button and its recent attempts. */
 export function WebhookPanel({ webhook }: { webhook: Webhook }) {
-  const found = useQuery({ queryKey: ["webhooks", webhook.group], queryFn: ({ signal }) => readAttempts(webhook, signal), refetchInterval: REFRESH_MS });
+  const found = useQuery({
+    queryKey: ["webhooks", webhook.group],
+    queryFn: ({ signal }) => readAttempts(webhook, signal),
+    refetchInterval: REFRESH_MS,
+  });
   const test = useAction(() => testWebhook(webhook).finally(() => void found.refetch()));
   const [isListing, setListing] = useState(false);
   const attempts = found.data;
@@ -63,7 +82,13 @@ export function WebhookPanel({ webhook }: { webhook: Webhook }) {
         <Pending of={found} rows={4} />
       ) : (
         <Panel title="Recent attempts" note="the last 50 successes and 50 failures" flush>
-          <Table label={`Attempts of ${webhook.name}`} columns={COLUMNS} count={attempts.length} rowAt={(index) => attempts[index]} empty={<Empty title="No attempts since this gateway took over" />} />
+          <Table
+            label={`Attempts of ${webhook.name}`}
+            columns={COLUMNS}
+            count={attempts.length}
+            rowAt={(index) => attempts[index]}
+            empty={<Empty title="No attempts since this gateway took over" />}
+          />
         </Panel>
       )}
     </>

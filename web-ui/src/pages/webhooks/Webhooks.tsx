@@ -19,13 +19,41 @@ const REFRESH_MS = 3_000;
 const route = getRouteApi("/webhooks");
 
 const COLUMNS: Column<Webhook>[] = [
-  { key: "name", title: "Webhook", width: "minmax(140px, 1fr)", narrowWidth: "112px", cell: (row) => <b>{row.name}</b> },
+  {
+    key: "name",
+    title: "Webhook",
+    width: "minmax(140px, 1fr)",
+    narrowWidth: "112px",
+    cell: (row) => <b>{row.name}</b>,
+  },
   { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
-  { key: "state", title: "State", width: "110px", narrowWidth: "96px", cell: (row) => <Status signal={webhookSignal(row)}>{row.state}</Status> },
-  { key: "pending", title: "Pending", width: "90px", narrowWidth: "72px", numeric: true, cell: (row) => count(pending(row)) },
+  {
+    key: "state",
+    title: "State",
+    width: "110px",
+    narrowWidth: "96px",
+    cell: (row) => <Status signal={webhookSignal(row)}>{row.state}</Status>,
+  },
+  {
+    key: "pending",
+    title: "Pending",
+    width: "90px",
+    narrowWidth: "72px",
+    numeric: true,
+    cell: (row) => count(pending(row)),
+  },
   { key: "delivered", title: "Delivered", width: "90px", numeric: true, cell: (row) => count(row.queue?.accepted) },
   { key: "dead", title: "Dead letters", width: "110px", numeric: true, cell: (row) => count(row.queue?.dead_lettered) },
-  { key: "url", title: "URL", width: "minmax(220px, 2fr)", cell: (row) => <span className="soft" title={row.url}>{row.url}</span> },
+  {
+    key: "url",
+    title: "URL",
+    width: "minmax(220px, 2fr)",
+    cell: (row) => (
+      <span className="soft" title={row.url}>
+        {row.url}
+      </span>
+    ),
+  },
 ];
 
 /** The webhooks of all topics that the user may describe. */
@@ -34,14 +62,25 @@ export function Webhooks() {
   const navigate = route.useNavigate();
   const [isCreating, setCreating] = useState(false);
   const [created, setCreated] = useState<CreatedWebhook | null>(null);
-  const found = useQuery({ queryKey: WEBHOOKS_KEY, queryFn: ({ signal }) => readWebhooks(signal), refetchInterval: REFRESH_MS });
+  const found = useQuery({
+    queryKey: WEBHOOKS_KEY,
+    queryFn: ({ signal }) => readWebhooks(signal),
+    refetchInterval: REFRESH_MS,
+  });
   if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
   const webhooks = found.data;
   const failing = webhooks.filter((each) => webhookSignal(each) === "bad").length;
   const chosen = webhooks.find(({ topic, name }) => topic === search.topic && name === search.name);
   return (
     <>
-      <PageHead title="Webhooks" actions={<Button look="primary" onClick={() => setCreating(true)}>Create webhook</Button>}>
+      <PageHead
+        title="Webhooks"
+        actions={
+          <Button look="primary" onClick={() => setCreating(true)}>
+            Create webhook
+          </Button>
+        }
+      >
         {plural(webhooks.length, "webhook")}
         {failing > 0 && ` · ${failing} failing`}
       </PageHead>
@@ -57,7 +96,8 @@ export function Webhooks() {
             isMarked={(row) => row === chosen}
             empty={
               <NoneVisible things="webhooks" title="No webhooks yet">
-                A webhook sends each record of a topic to a URL. Before you create one, add its host to <code>taffrail.gateway.webhook-targets</code>.
+                A webhook sends each record of a topic to a URL. Before you create one, add its host to{" "}
+                <code>taffrail.gateway.webhook-targets</code>.
               </NoneVisible>
             }
           />

@@ -1,11 +1,19 @@
 import type { Attempt, Webhook, WebhookState } from "../../api/webhooks";
 import type { Signal } from "../../design/Status";
 
-const SIGNALS: Record<WebhookState, Signal> = { active: "ok", probing: "bad", blocked: "bad", paused: "off", unknown: "warn" };
+const SIGNALS: Record<WebhookState, Signal> = {
+  active: "ok",
+  probing: "bad",
+  blocked: "bad",
+  paused: "off",
+  unknown: "warn",
+};
 
-export const webhookSignal = ({ state, problem }: Pick<Webhook, "state" | "problem">): Signal => (state === "active" && problem !== null ? "warn" : SIGNALS[state]);
+export const webhookSignal = ({ state, problem }: Pick<Webhook, "state" | "problem">): Signal =>
+  state === "active" && problem !== null ? "warn" : SIGNALS[state];
 
-export const attemptSignal = ({ outcome }: Pick<Attempt, "outcome">): Signal => (outcome === "delivered" ? "ok" : "bad");
+export const attemptSignal = ({ outcome }: Pick<Attempt, "outcome">): Signal =>
+  outcome === "delivered" ? "ok" : "bad";
 
 /** The records that still have to be delivered; null unless all counts are known. */
 export function pending({ queue }: Pick<Webhook, "queue">): number | null {
@@ -14,4 +22,5 @@ export function pending({ queue }: Pick<Webhook, "queue">): number | null {
 }
 
 /** The status with the start of the response, or why there was none. */
-export const resultOf = ({ status, error, response }: Pick<Attempt, "status" | "error" | "response">): string => (status === null ? (error ?? "no response") : `${status} ${response}`.trim());
+export const resultOf = ({ status, error, response }: Pick<Attempt, "status" | "error" | "response">): string =>
+  status === null ? (error ?? "no response") : `${status} ${response}`.trim();
