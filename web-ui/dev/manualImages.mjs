@@ -38,7 +38,10 @@ async function createResources() {
   for (const queue of ["emails/queues/mailers", "orders/queues/packers"]) await api("PUT", `/topics/${queue}`, {});
 }
 
-/** One second of producers, a consumer group that falls behind, and two queue workers. */
+/** The end offsets of `payments` after each second. */
+const paymentEnds = [[0, 0, 0]];
+
+/** One second of producers, a consumer group that is two seconds behind, and two queue workers. */
 async function work(second) {
   const ids = Array.from({ length: Math.round(40 + 15 * Math.sin(second / 5)) }, (_, index) => second * 100 + index);
   const order = (id) => ({
@@ -53,8 +56,18 @@ async function work(second) {
   ]);
   await api("POST", "/transactions", {
     records,
-    offsets: { billing: [0, 1, 2].map((partition) => ({ topic: "payments", partition, offset: second * 8 })) },
+    offsets: {
+      billing: [0, 1, 2].map((partition) => ({
+        topic: "payments",
+        partition,
+        offset: (paymentEnds.at(-2) ?? paymentEnds[0])[partition],
+      })),
+    },
   });
+  // Each partition also gets the transaction's marker.
+  paymentEnds.push(
+    paymentEnds.at(-1).map((end, partition) => end + 1 + ids.filter((id) => id % 3 === partition).length),
+  );
   await api("POST", "/topics/emails/records", { template: "receipt", order: ids[0] });
   for (const queue of ["/topics/emails/queues/mailers", "/topics/orders/queues/packers"]) {
     const receipts = (await api("POST", `${queue}/receive?limit=35`)).records.map(({ receipt }) => receipt);
@@ -77,6 +90,9 @@ async function capture(page) {
     await page.goto(`${url}/ui/`);
     await page.getByRole("link", { name: "billing" }).first().waitFor();
     await save("dashboard");
+    await page.getByRole("link", { name: "billing" }).first().click();
+    await page.getByRole("button", { name: "Reset offsets" }).waitFor();
+    await save("group");
   };
   await Promise.all([traffic(0), overview().finally(() => (isSaved = true))]);
 
