@@ -19,7 +19,7 @@
     <module>common/protocol</module>
     <module>common/metrics</module>
     <module>common/service</module>
-    <module>common/plan</module>
+    <module>common/operations</module>
     <module>common/sql</module>
     <module>controller-service</module>
     <module>broker-service</module>
@@ -97,7 +97,7 @@
       <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>metrics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>service</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>controller-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>broker-service</artifactId><version>${project.version}</version></dependency>

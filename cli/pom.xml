@@ -10,7 +10,7 @@
   <description>The command line: topic, produce, consume. A client like any other: it sees only the Kafka wire.</description>
 
   <dependencies>
-    <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>schema-formats</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>sql</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>backup</artifactId></dependency>

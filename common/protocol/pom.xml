@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>

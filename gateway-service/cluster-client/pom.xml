@@ -11,6 +11,6 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -10,7 +10,7 @@
   <description>Subscriptions, groups, search, tables and lag, without HTTP or Spring.</description>
 
   <dependencies>
-    <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId><type>test-jar</type><scope>test</scope></dependency>

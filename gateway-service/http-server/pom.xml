@@ -10,7 +10,7 @@
   <description>What all HTTP APIs share: request bodies, error responses, origins and the Tomcat connector.</description>
 
   <dependencies>
-    <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-core</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>

@@ -1,5 +1,5 @@
 <configuration>
-  <appender name="console" class="io.taffrail.standalone.UncapturedAppender">
+  <appender name="console" class="io.taffrail.systemtest.UncapturedAppender">
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern></encoder>
   </appender>
   <logger name="io.taffrail.protocol.access.AuditTrail" level="WARN"/>

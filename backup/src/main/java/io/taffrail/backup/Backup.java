@@ -2,11 +2,11 @@ package io.taffrail.backup;
 
 import io.taffrail.backup.Manifest.Topic;
 import io.taffrail.backup.Repository.Kind;
-import io.taffrail.backup.api.Administration;
-import io.taffrail.backup.api.Connections;
-import io.taffrail.backup.api.Logs;
-import io.taffrail.backup.api.PartitionRef;
-import io.taffrail.backup.api.Router;
+import io.taffrail.backup.kafka.Administration;
+import io.taffrail.backup.kafka.Connections;
+import io.taffrail.backup.kafka.Logs;
+import io.taffrail.backup.kafka.PartitionRef;
+import io.taffrail.backup.kafka.Router;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
 import io.taffrail.kernel.config.BackupConfigs;

@@ -2,8 +2,8 @@ package io.taffrail.backup;
 
 import io.taffrail.backup.Manifest.Partition;
 import io.taffrail.backup.Manifest.Topic;
-import io.taffrail.backup.api.Logs;
-import io.taffrail.backup.api.PartitionRef;
+import io.taffrail.backup.kafka.Logs;
+import io.taffrail.backup.kafka.PartitionRef;
 import io.taffrail.backup.run.Run;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.taffrail.backup;
 
-import io.taffrail.backup.api.PartitionRef;
-import io.taffrail.backup.api.Router.Metadata;
+import io.taffrail.backup.kafka.PartitionRef;
+import io.taffrail.backup.kafka.Router.Metadata;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.taffrail.backup;
 
-import io.taffrail.backup.api.Logs;
-import io.taffrail.backup.api.PartitionRef;
-import io.taffrail.backup.api.Router;
-import io.taffrail.backup.api.Router.Metadata;
+import io.taffrail.backup.kafka.Logs;
+import io.taffrail.backup.kafka.PartitionRef;
+import io.taffrail.backup.kafka.Router;
+import io.taffrail.backup.kafka.Router.Metadata;
 import io.taffrail.backup.run.Run;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;

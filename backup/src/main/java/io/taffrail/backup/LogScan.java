@@ -1,8 +1,8 @@
 package io.taffrail.backup;
 
-import io.taffrail.backup.api.LogSource;
-import io.taffrail.backup.api.Logs;
-import io.taffrail.backup.api.PartitionRef;
+import io.taffrail.backup.kafka.LogSource;
+import io.taffrail.backup.kafka.Logs;
+import io.taffrail.backup.kafka.PartitionRef;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
 import io.taffrail.protocol.records.BatchHeader;

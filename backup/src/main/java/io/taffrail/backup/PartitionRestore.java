@@ -1,8 +1,8 @@
 package io.taffrail.backup;
 
 import io.taffrail.backup.Manifest.Partition;
-import io.taffrail.backup.api.Logs;
-import io.taffrail.backup.api.PartitionRef;
+import io.taffrail.backup.kafka.Logs;
+import io.taffrail.backup.kafka.PartitionRef;
 import io.taffrail.backup.run.Run;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.records.BatchHeader;

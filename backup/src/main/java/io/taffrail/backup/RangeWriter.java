@@ -4,7 +4,7 @@ import io.taffrail.backup.LogScan.Checkpoint;
 import io.taffrail.backup.Manifest.Index;
 import io.taffrail.backup.Manifest.Partition;
 import io.taffrail.backup.Manifest.Range;
-import io.taffrail.backup.api.PartitionRef;
+import io.taffrail.backup.kafka.PartitionRef;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Limits;
 import io.taffrail.protocol.records.BatchHeader;

@@ -1,7 +1,7 @@
 package io.taffrail.backup;
 
 import io.taffrail.backup.Manifest.Topic;
-import io.taffrail.backup.api.Router.Metadata;
+import io.taffrail.backup.kafka.Router.Metadata;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.BackupConfigs;

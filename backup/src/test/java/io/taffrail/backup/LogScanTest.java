@@ -3,9 +3,9 @@ package io.taffrail.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.backup.Manifest.Partition;
-import io.taffrail.backup.api.LogSource;
-import io.taffrail.backup.api.Logs;
-import io.taffrail.backup.api.PartitionRef;
+import io.taffrail.backup.kafka.LogSource;
+import io.taffrail.backup.kafka.Logs;
+import io.taffrail.backup.kafka.PartitionRef;
 import io.taffrail.backup.run.Limits;
 import io.taffrail.backup.run.Run;
 import io.taffrail.backup.store.DirectoryStore;

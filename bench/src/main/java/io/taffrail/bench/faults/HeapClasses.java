@@ -21,8 +21,8 @@ final class HeapClasses {
                     "io.taffrail.gateway.stream.ChunkSplitter$Range",
                     "io.taffrail.gateway.stream.RecordOffsets",
                     "io.taffrail.gateway.stream.SharedFetch$$Lambda",
-                    "io.taffrail.gateway.link.Read$Records",
-                    "io.taffrail.gateway.link.PartitionReader$Fetched",
+                    "io.taffrail.gateway.clusterclient.Read$Records",
+                    "io.taffrail.gateway.clusterclient.PartitionReader$Fetched",
                     // Ratis caches three log segments of 8 MB, and 1,028 samples for each timer.
                     "org.apache.ratis.server.raftlog.",
                     "org.apache.ratis.server.protocol.TermIndex",

@@ -36,6 +36,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(
                         "..app..",
                         "..rest..",
+                        "..gateway.admin..",
                         "..http..",
                         "..ws..",
                         "..tomcat..",
@@ -45,7 +46,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework..", "jakarta.servlet..")
-                .because("streams and producing are plain Java, whatever door leads to them")
+                .because("streams and producing are plain Java, whichever interface uses them")
                 .check(CLASSES);
     }
 
@@ -53,11 +54,11 @@ class ArchitectureTest {
     void kafkasClassesStayInTheApi() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("..api..")
+                .resideOutsideOfPackages("..api..", "..clusterclient.kafka..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka..")
-                .because("the doors speak of records and partitions, and the link speaks Kafka")
+                .because("only handlers and the cluster client depend on the wire format")
                 .check(CLASSES);
     }
 
@@ -73,7 +74,11 @@ class ArchitectureTest {
                         "..series..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("..gateway.rest..", "..gateway.ws..", "..gateway.app..")
+                .resideInAnyPackage(
+                        "..gateway.rest..",
+                        "..gateway.admin..",
+                        "..gateway.ws..",
+                        "..gateway.app..")
                 .because("REST, SSE and WebSocket share them")
                 .check(CLASSES);
     }

@@ -1,11 +1,11 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.backup.api.Administration;
-import io.taffrail.backup.api.Administration.Commit;
-import io.taffrail.backup.api.Connections;
-import io.taffrail.backup.api.Logs;
-import io.taffrail.backup.api.PartitionRef;
-import io.taffrail.backup.api.Router;
+import io.taffrail.backup.kafka.Administration;
+import io.taffrail.backup.kafka.Administration.Commit;
+import io.taffrail.backup.kafka.Connections;
+import io.taffrail.backup.kafka.Logs;
+import io.taffrail.backup.kafka.PartitionRef;
+import io.taffrail.backup.kafka.Router;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.fault.ErrorCode;

@@ -1,8 +1,8 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.backup.api.Administration;
-import io.taffrail.backup.api.Connections;
-import io.taffrail.backup.api.Router;
+import io.taffrail.backup.kafka.Administration;
+import io.taffrail.backup.kafka.Connections;
+import io.taffrail.backup.kafka.Router;
 import io.taffrail.backup.run.Limits;
 import io.taffrail.backup.run.Run;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;

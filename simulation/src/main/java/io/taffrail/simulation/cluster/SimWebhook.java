@@ -2,6 +2,7 @@ package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.state.AcquireOptions;
+import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
@@ -11,7 +12,6 @@ import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookDelivery;
 import io.taffrail.gateway.delivery.WebhookRecordId;
-import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;

@@ -1,13 +1,13 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.Committer;
-import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.PartitionWriter.Produced;
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.Transactions;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.Committer;
+import io.taffrail.gateway.clusterclient.GroupCalls;
+import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.Transactions;
 import io.taffrail.simulation.cluster.SimProcess;
 import java.nio.ByteBuffer;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.runtime.Sleeper;
 import java.util.Collection;
 import java.util.Map;

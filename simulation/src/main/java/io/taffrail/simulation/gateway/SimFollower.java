@@ -1,10 +1,10 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.ReadCursor;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.ReadCursor;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.simulation.cluster.Violation;
 import io.taffrail.simulation.gateway.WriteLedger.Place;

@@ -1,15 +1,15 @@
 package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.kafka.LinkedCluster;
+import io.taffrail.gateway.clusterclient.kafka.WirePartitions;
 import io.taffrail.gateway.idempotency.IdempotencyPartitions;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
 import io.taffrail.gateway.idempotency.api.KeyedWriteHandler;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.api.LinkedCluster;
-import io.taffrail.gateway.link.api.WirePartitions;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.Deliveries;
 import io.taffrail.gateway.produce.NewRecord;

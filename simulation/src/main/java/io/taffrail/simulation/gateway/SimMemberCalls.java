@@ -1,10 +1,10 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Committer;
-import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.GroupMember;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Committer;
+import io.taffrail.gateway.clusterclient.GroupCalls;
+import io.taffrail.gateway.clusterclient.GroupMember;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.transaction.SimCoordinator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.consume.PullBatch;
 import io.taffrail.gateway.consume.PullConsumer;
 import io.taffrail.gateway.consume.PullConsumers;
@@ -8,7 +9,6 @@ import io.taffrail.gateway.consume.PullLimits;
 import io.taffrail.gateway.consume.PullOptions;
 import io.taffrail.gateway.consume.PullRejectedException;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.runtime.Sleeper;

@@ -1,6 +1,6 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.kernel.fault.Rejection;

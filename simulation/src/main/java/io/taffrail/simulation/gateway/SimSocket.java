@@ -1,7 +1,7 @@
 package io.taffrail.simulation.gateway;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupSubscription;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.ReadWindow;

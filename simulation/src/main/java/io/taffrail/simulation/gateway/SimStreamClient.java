@@ -2,12 +2,12 @@ package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;

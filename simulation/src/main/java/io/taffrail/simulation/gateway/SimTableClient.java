@@ -3,8 +3,8 @@ package io.taffrail.simulation.gateway;
 import static io.taffrail.simulation.gateway.TableHistory.ABSENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.table.ConditionalWrite;
 import io.taffrail.gateway.table.KeyLookup;

@@ -1,8 +1,8 @@
 package io.taffrail.simulation.gateway;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.produce.ConditionalProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.ProducerLimits;

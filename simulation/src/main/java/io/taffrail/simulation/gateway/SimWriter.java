@@ -1,11 +1,11 @@
 package io.taffrail.simulation.gateway;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.ReadCursor;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.ReadCursor;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.RecordPositions;

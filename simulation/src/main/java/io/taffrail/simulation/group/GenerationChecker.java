@@ -1,12 +1,12 @@
 package io.taffrail.simulation.group;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Snapshot;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.WrittenMember;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.GroupEpoch;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberSubscribed;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.simulation.cluster.Violation;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.taffrail.simulation.group;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GatewayIncarnation;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.simulation.cluster.SimNetwork;
 import io.taffrail.simulation.cluster.SimScheduler;

@@ -1,12 +1,12 @@
 package io.taffrail.simulation.group;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.classic.JoinResult.Participant;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.MalformedConsumerProtocolException;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.Violation;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package io.taffrail.simulation.group;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
@@ -12,8 +14,6 @@ import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.classic.SyncResult;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimNetwork;

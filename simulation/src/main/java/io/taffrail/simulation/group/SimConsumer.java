@@ -1,7 +1,7 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.GatewayIncarnation;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimProcess;
 import java.util.Set;

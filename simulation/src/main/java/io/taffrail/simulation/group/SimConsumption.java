@@ -1,9 +1,9 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.GroupCalls.Committed;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupCalls;
+import io.taffrail.gateway.clusterclient.GroupCalls.Committed;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.simulation.cluster.SimProcess;
 import java.util.ArrayList;
 import java.util.HashMap;

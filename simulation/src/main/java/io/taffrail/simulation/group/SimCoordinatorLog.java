@@ -1,12 +1,12 @@
 package io.taffrail.simulation.group;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionWriter;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.api.GroupRecords;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionWriter;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;

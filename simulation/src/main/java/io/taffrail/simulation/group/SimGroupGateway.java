@@ -1,5 +1,8 @@
 package io.taffrail.simulation.group;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.CoordinatorRuntime;
@@ -8,9 +11,6 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimClock;

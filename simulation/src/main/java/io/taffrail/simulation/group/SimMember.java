@@ -1,8 +1,8 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.GatewayIncarnation;
-import io.taffrail.gateway.link.GroupMember;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
+import io.taffrail.gateway.clusterclient.GroupMember;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimLoop;

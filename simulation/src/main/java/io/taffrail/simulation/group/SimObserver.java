@@ -1,7 +1,7 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimNetwork;
 import io.taffrail.simulation.cluster.SimProcess;

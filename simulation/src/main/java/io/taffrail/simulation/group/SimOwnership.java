@@ -1,6 +1,6 @@
 package io.taffrail.simulation.group;
 
-import io.taffrail.gateway.link.GatewayIncarnation;
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;

@@ -1,6 +1,6 @@
 package io.taffrail.simulation.transaction;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimWorld;

@@ -1,10 +1,10 @@
 package io.taffrail.simulation.transaction;
 
+import io.taffrail.gateway.clusterclient.kafka.LinkedCluster;
 import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.api.CoordinatorHandlers;
 import io.taffrail.gateway.coordinator.api.GroupCoordinator;
 import io.taffrail.gateway.coordinator.api.TransactionCoordinator;
-import io.taffrail.gateway.link.api.LinkedCluster;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.link.ControllerLink;

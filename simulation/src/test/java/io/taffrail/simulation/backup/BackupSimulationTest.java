@@ -42,7 +42,7 @@ class BackupSimulationTest {
         "compaction overtakes the copy of positions, backup.Snapshot, checkEnd, NOTHING",
         "compaction goes unnoticed, backup.LogScan, checkAndFindCompaction, NOTHING",
         "the last request of a restore is not sent, backup.PartitionRestore, flush, NOTHING",
-        "deleted records return, backup.api.Logs, deleteBefore, NOTHING",
+        "deleted records return, backup.kafka.Logs, deleteBefore, NOTHING",
     })
     @Tag("slow")
     void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)

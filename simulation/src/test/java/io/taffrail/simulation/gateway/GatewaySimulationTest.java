@@ -38,7 +38,7 @@ class GatewaySimulationTest {
     @CsvSource({
         "a sequence is reused after an unknown outcome, kernel.fault.ErrorCode, mayHaveAppended, NOTHING",
         "an invalid record fails its whole batch, kernel.fault.ErrorCode, isInvalidBatch, NOTHING",
-        "an empty fetch means that there is no record, gateway.link.ReadCursor, isAtEnd, TRUE",
+        "an empty fetch means that there is no record, gateway.clusterclient.ReadCursor, isAtEnd, TRUE",
         "keys are forgotten in a restart, gateway.idempotency.IdempotencyPartition, load, NOTHING",
         "a table responds before it has read the log, gateway.table.CompactedTopicTable, endOf, NOTHING",
         "a number overwrites the text with its bytes, gateway.filter.KeyBytes, isText, NOTHING",

@@ -2,10 +2,10 @@ package io.taffrail.simulation.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.GroupMember;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupCalls;
+import io.taffrail.gateway.clusterclient.GroupMember;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.simulation.cluster.SimLoop;

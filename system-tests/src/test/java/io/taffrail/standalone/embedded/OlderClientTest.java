@@ -3,7 +3,7 @@ package io.taffrail.standalone.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.standalone.Program;
+import io.taffrail.systemtest.Program;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.app;
 
 import io.taffrail.gateway.alerts.AlertPublisher;
+import io.taffrail.gateway.clusterclient.kafka.LinkedCluster;
 import io.taffrail.gateway.dashboard.Dashboard;
-import io.taffrail.gateway.link.api.LinkedCluster;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.OwnProcess;

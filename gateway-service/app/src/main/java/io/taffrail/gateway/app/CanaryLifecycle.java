@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.canary.Canary;
 import io.taffrail.gateway.canary.CanaryObserver;
 import io.taffrail.gateway.canary.CanaryRecords;
-import io.taffrail.gateway.link.api.LinkedCluster;
+import io.taffrail.gateway.clusterclient.kafka.LinkedCluster;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.ThreadLoop;

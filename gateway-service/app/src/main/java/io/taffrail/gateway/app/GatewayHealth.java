@@ -1,6 +1,6 @@
 package io.taffrail.gateway.app;
 
-import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 

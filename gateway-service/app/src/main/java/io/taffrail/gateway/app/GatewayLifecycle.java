@@ -1,7 +1,7 @@
 package io.taffrail.gateway.app;
 
 import io.taffrail.gateway.api.GatewayListener;
-import io.taffrail.gateway.link.api.LinkedCluster;
+import io.taffrail.gateway.clusterclient.kafka.LinkedCluster;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;

@@ -3,9 +3,9 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.route.Route;
 import io.taffrail.gateway.http.route.RouteTable;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import java.io.BufferedReader;

@@ -3,7 +3,7 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.SecuredGateway;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.WireIds;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.ws.SocketProbe;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;

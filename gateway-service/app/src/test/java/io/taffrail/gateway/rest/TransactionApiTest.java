@@ -3,8 +3,8 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.SecuredGateway;
-import io.taffrail.gateway.link.MemoryTransactions.Committed;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.MemoryTransactions.Committed;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import java.net.http.HttpResponse;

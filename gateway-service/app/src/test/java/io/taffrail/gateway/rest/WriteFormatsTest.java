@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.ws.SocketProbe;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublishers;

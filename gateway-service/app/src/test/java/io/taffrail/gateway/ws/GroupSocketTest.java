@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Positions;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.Subscriptions;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GroupCalls;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupCalls;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.SubscribeOptions;

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Committer;
+import io.taffrail.gateway.clusterclient.GroupCalls.Committed;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberCommits.Request;
 import io.taffrail.gateway.consume.MemberPartitions.Lease;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Committer;
-import io.taffrail.gateway.link.GroupCalls.Committed;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.ResumeToken;

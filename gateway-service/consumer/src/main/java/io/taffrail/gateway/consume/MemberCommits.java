@@ -1,12 +1,12 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Committer;
+import io.taffrail.gateway.clusterclient.GroupCalls.Committed;
+import io.taffrail.gateway.clusterclient.GroupMember;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Committer;
-import io.taffrail.gateway.link.GroupCalls.Committed;
-import io.taffrail.gateway.link.GroupMember;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayDeque;

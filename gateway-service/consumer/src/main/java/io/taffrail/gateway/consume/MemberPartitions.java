@@ -1,8 +1,8 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Mark;
 import io.taffrail.gateway.consume.MemberPartitions.Lease.Phase;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;

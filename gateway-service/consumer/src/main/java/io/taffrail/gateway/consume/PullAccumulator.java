@@ -1,7 +1,7 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;

@@ -2,10 +2,10 @@ package io.taffrail.gateway.consume;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupCalls.Position;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.PullRejectedException.Reason;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GroupCalls.Position;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;

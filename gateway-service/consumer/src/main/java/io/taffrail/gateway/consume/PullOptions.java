@@ -1,7 +1,7 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.stream.StartPosition;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.stream.EncodedRecords;
 
 /**

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.fault.ErrorCode;

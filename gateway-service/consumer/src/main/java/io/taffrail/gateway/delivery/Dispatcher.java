@@ -1,10 +1,10 @@
 package io.taffrail.gateway.delivery;
 
+import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Retries;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
-import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import java.util.ArrayDeque;
 import java.util.Deque;

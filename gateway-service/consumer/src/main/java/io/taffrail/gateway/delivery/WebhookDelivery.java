@@ -1,7 +1,7 @@
 package io.taffrail.gateway.delivery;
 
+import io.taffrail.gateway.clusterclient.Received.Job;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
-import io.taffrail.gateway.link.Received.Job;
 
 /**
  * A record that is locked and encoded.

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.lag;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.FirstUnread.Found;
 import io.taffrail.gateway.lag.FirstUnread.Range;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.lag;
 
-import io.taffrail.gateway.link.GroupAdmin.Description;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.lag;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;

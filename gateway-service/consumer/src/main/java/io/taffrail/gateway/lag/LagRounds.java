@@ -1,9 +1,9 @@
 package io.taffrail.gateway.lag;
 
+import io.taffrail.gateway.clusterclient.LocalGroups;
+import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.GroupLags.Round;
-import io.taffrail.gateway.link.LocalGroups;
-import io.taffrail.gateway.link.LocalGroups.LocalGroup;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Collections;

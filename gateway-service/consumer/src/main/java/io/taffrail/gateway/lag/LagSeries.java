@@ -2,7 +2,7 @@ package io.taffrail.gateway.lag;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import io.taffrail.gateway.link.LocalGroups.LocalGroup;
+import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

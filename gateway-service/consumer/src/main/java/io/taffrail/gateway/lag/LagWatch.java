@@ -1,10 +1,10 @@
 package io.taffrail.gateway.lag;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupAdmin;
+import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
 import io.taffrail.gateway.lag.LagWatcher.Update;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GroupAdmin;
-import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
-import io.taffrail.gateway.link.GroupAdmin.Listed;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.search;
 
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.filter.RecordMatcher;
-import io.taffrail.gateway.link.Read;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;

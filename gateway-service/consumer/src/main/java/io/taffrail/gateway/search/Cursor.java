@@ -1,6 +1,6 @@
 package io.taffrail.gateway.search;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 
 /** The position of a search in one partition. Owned by the search's thread. */
 final class Cursor {

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.search;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterHistory;
 import io.taffrail.gateway.filter.KeyBytes;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.TopicSubjects;

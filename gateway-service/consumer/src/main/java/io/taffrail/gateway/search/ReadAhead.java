@@ -1,8 +1,8 @@
 package io.taffrail.gateway.search;
 
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.ReadCursor;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.ReadCursor;
 import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.memory.ReservedMemory;
 import java.util.ArrayDeque;

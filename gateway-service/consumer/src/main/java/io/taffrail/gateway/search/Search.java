@@ -1,10 +1,10 @@
 package io.taffrail.gateway.search;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.search.ReadAhead.Chunk;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.ErrorCode;

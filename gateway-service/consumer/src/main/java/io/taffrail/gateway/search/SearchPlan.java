@@ -1,7 +1,7 @@
 package io.taffrail.gateway.search;
 
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.stream.RecordFilter;
 import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.TablePart;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.search;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.ResumeToken;
 
 /**

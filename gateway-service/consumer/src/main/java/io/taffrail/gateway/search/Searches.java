@@ -1,6 +1,6 @@
 package io.taffrail.gateway.search;
 
-import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.schema.KnownSchemas;
 import java.util.concurrent.CompletableFuture;

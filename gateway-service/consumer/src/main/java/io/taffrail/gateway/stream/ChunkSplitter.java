@@ -1,6 +1,6 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchHeader;

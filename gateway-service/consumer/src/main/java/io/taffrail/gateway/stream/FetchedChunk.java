@@ -1,9 +1,9 @@
 package io.taffrail.gateway.stream;
 
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.filter.RecordMatcher;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.ChunkSplitter.Range;
 import io.taffrail.protocol.records.BatchHeader;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.stream.Subscription.Cursor;
 import java.util.LinkedHashMap;
 import java.util.Map;

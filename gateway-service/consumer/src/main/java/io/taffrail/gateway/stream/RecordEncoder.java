@@ -1,12 +1,12 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.cloudevents.EventJson;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.Utf8;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchReader;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.plan.OffsetToken;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.Times;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.access.ReadPermission;
-import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.clusterclient.Isolation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.table;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.table;
 
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.table.LatestRecords.Entry;
 import io.taffrail.protocol.records.BatchReader;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.table;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.StoredKeys.StoredKey;
 import io.taffrail.gateway.stream.FetchedChunk;
 import java.util.Comparator;

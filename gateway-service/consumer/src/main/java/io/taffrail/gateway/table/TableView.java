@@ -1,7 +1,7 @@
 package io.taffrail.gateway.table;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.table.LatestRecords.Entry;

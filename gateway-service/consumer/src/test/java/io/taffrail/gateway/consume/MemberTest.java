@@ -3,11 +3,11 @@ package io.taffrail.gateway.consume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.Timer;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.MemoryGroups;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.MemberPartitions.Lease;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryGroups;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.FeedLimits;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.SharedFetches;

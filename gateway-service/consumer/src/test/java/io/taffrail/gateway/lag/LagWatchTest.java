@@ -3,10 +3,10 @@ package io.taffrail.gateway.lag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.MemoryGroups;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.LagWatcher.Update;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryGroups;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.Map;

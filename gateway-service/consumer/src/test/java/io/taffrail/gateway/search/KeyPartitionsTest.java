@@ -2,9 +2,9 @@ package io.taffrail.gateway.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.MemoryHistory;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryHistory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;

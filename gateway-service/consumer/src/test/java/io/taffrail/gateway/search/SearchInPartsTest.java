@@ -2,12 +2,12 @@ package io.taffrail.gateway.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.RecordFilter;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.ReadCursor;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.ReadCursor;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.StatelessReader.Slice;
 import io.taffrail.protocol.records.BatchWriter;

@@ -3,9 +3,9 @@ package io.taffrail.gateway.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.taffrail.gateway.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

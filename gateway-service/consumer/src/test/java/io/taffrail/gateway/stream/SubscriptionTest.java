@@ -2,7 +2,7 @@ package io.taffrail.gateway.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

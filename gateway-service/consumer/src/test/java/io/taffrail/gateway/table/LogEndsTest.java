@@ -2,8 +2,8 @@ package io.taffrail.gateway.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

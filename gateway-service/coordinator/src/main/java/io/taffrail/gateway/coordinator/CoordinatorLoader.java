@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.LogFollower;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.LogFollower;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.protocol.records.BatchReader;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.PartitionWriter.Produced;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.LinkedHashSet;
 import java.util.List;

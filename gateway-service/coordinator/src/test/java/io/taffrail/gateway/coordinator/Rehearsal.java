@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchHeader;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.access;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 
 /** Authenticates a token or key that arrives in a frame, since browsers cannot set its header. */
 @FunctionalInterface

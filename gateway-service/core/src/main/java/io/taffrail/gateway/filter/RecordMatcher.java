@@ -1,11 +1,11 @@
 package io.taffrail.gateway.filter;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.filter.Condition.HasText;
 import io.taffrail.gateway.filter.Condition.HeaderIs;
 import io.taffrail.gateway.filter.Condition.KeyIs;
 import io.taffrail.gateway.filter.Condition.KeyStartsWith;
 import io.taffrail.gateway.filter.Condition.ValueAt;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;

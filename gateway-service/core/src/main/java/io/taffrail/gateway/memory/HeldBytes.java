@@ -2,7 +2,7 @@ package io.taffrail.gateway.memory;
 
 import static io.taffrail.gateway.memory.ChunkPool.CHUNK_BYTES;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.memory.ChunkPool.Chunk;
 import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;

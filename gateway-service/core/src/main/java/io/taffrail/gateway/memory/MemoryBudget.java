@@ -1,6 +1,6 @@
 package io.taffrail.gateway.memory;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.MemoryPool;
 import io.taffrail.kernel.memory.MemoryPool.Verdict;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.LastHeader;

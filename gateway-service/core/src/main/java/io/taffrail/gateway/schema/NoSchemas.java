@@ -1,6 +1,6 @@
 package io.taffrail.gateway.schema;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.canary;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.ClusterOperations;
-import io.taffrail.gateway.link.ClusterOperations.Move;
-import io.taffrail.gateway.link.ClusterOperations.Outcome;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.ClusterOperations;
+import io.taffrail.gateway.clusterclient.ClusterOperations.Move;
+import io.taffrail.gateway.clusterclient.ClusterOperations.Outcome;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;

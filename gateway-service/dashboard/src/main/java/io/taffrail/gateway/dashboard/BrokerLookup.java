@@ -1,10 +1,10 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.BrokerProbe;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.BrokerViews.BrokerDetail;
 import io.taffrail.gateway.dashboard.BrokerViews.HostedReplica;
-import io.taffrail.gateway.link.BrokerProbe;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;

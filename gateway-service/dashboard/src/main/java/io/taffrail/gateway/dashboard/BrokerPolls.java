@@ -1,10 +1,10 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.BrokerProbe;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.dashboard.BrokerSample.TopicSample;
 import io.taffrail.gateway.dashboard.ClusterViews.Rates;
-import io.taffrail.gateway.link.BrokerProbe;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Clock;

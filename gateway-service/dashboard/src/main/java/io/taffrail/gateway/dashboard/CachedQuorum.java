@@ -1,10 +1,10 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterOperations;
+import io.taffrail.gateway.clusterclient.ClusterOperations.Voter;
 import io.taffrail.gateway.dashboard.ClusterViews.Controller;
 import io.taffrail.gateway.dashboard.ClusterViews.Quorum;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterOperations;
-import io.taffrail.gateway.link.ClusterOperations.Voter;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.Map;
 import java.util.TreeMap;

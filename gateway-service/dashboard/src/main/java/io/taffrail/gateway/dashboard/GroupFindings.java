@@ -1,11 +1,11 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Member;
 import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupAdmin.Description;
-import io.taffrail.gateway.link.GroupAdmin.Member;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.Collection;
 import java.util.Comparator;

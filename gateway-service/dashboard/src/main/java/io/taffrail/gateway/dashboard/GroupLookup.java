@@ -1,13 +1,13 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.GroupAdmin;
+import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.GroupAdmin;
-import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
+import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Member;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.ClusterViews.WorstLag;
 import io.taffrail.gateway.dashboard.TopicPageViews.TopicLag;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupAdmin.Description;
-import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
-import io.taffrail.gateway.link.GroupAdmin.Listed;
-import io.taffrail.gateway.link.GroupAdmin.Member;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.GroupAdmin;
+import io.taffrail.gateway.clusterclient.GroupAdmin.GroupStatus;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.GroupAdmin;
-import io.taffrail.gateway.link.GroupAdmin.GroupStatus;
-import io.taffrail.gateway.link.GroupAdmin.Listed;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;

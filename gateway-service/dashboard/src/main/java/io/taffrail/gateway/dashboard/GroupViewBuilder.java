@@ -1,5 +1,8 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.GroupAdmin;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.Group;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
@@ -7,9 +10,6 @@ import io.taffrail.gateway.dashboard.GroupViews.GroupPage;
 import io.taffrail.gateway.dashboard.GroupViews.Member;
 import io.taffrail.gateway.dashboard.GroupViews.Position;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupAdmin;
-import io.taffrail.gateway.link.GroupAdmin.Description;
-import io.taffrail.gateway.link.TopicPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

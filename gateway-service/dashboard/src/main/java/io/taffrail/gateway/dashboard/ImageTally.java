@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.CoordinatedTopics;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.ClusterFindings.Facts;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;

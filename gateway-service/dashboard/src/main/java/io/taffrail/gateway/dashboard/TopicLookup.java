@@ -1,14 +1,14 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.BrokerProbe;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.CompactedLogs;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.TopicPageViews.TopicDetail;
 import io.taffrail.gateway.lag.Lag;
 import io.taffrail.gateway.lag.LogBounds;
-import io.taffrail.gateway.link.BrokerProbe;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.CompactedLogs;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;

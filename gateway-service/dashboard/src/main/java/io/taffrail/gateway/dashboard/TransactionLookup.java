@@ -1,16 +1,16 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.TransactionDirectory;
+import io.taffrail.gateway.clusterclient.TransactionDirectory.Description;
+import io.taffrail.gateway.clusterclient.TransactionDirectory.Filter;
+import io.taffrail.gateway.clusterclient.TransactionDirectory.Listed;
+import io.taffrail.gateway.clusterclient.TransactionDirectory.Open;
 import io.taffrail.gateway.dashboard.TransactionViews.TransactionPage;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionDirectory;
-import io.taffrail.gateway.link.TransactionDirectory.Description;
-import io.taffrail.gateway.link.TransactionDirectory.Filter;
-import io.taffrail.gateway.link.TransactionDirectory.Listed;
-import io.taffrail.gateway.link.TransactionDirectory.Open;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.TransactionDirectory.Description;
+import io.taffrail.gateway.clusterclient.TransactionDirectory.Open;
 import io.taffrail.gateway.dashboard.TransactionViews.HeldPartition;
 import io.taffrail.gateway.dashboard.TransactionViews.OpenTransaction;
 import io.taffrail.gateway.dashboard.TransactionViews.TransactionPage;
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionDirectory.Description;
-import io.taffrail.gateway.link.TransactionDirectory.Open;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterHistory;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterHistory;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.HistoryPermissions;
 import io.taffrail.protocol.wire.HistoryLine;

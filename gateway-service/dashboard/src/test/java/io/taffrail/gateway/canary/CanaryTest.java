@@ -3,8 +3,8 @@ package io.taffrail.gateway.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;

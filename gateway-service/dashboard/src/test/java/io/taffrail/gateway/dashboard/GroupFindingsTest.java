@@ -3,14 +3,14 @@ package io.taffrail.gateway.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.alerts.LagThresholds;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Description;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
+import io.taffrail.gateway.clusterclient.GroupAdmin.Member;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import io.taffrail.gateway.dashboard.Finding.Impact;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.lag.Lag;
-import io.taffrail.gateway.link.GroupAdmin.Description;
-import io.taffrail.gateway.link.GroupAdmin.Listed;
-import io.taffrail.gateway.link.GroupAdmin.Member;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.wire.GroupRebalances;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.alerts.LagThresholds;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.runtime.Clock;

@@ -2,8 +2,8 @@ package io.taffrail.gateway.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.GroupAdmin.Listed;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
-import io.taffrail.gateway.link.GroupAdmin.Listed;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

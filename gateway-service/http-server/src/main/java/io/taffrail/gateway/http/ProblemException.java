@@ -1,6 +1,6 @@
 package io.taffrail.gateway.http;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.IdempotencyTopic;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.KeyedWrites;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.KeyedWrites;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.RecordPositions;
 import io.taffrail.gateway.transaction.TransactionPorts;

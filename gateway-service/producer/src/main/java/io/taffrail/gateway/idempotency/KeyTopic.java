@@ -1,10 +1,10 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
-import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.NewTopic;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.TopicRecord;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.clusterclient.Read;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
 

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.ConditionalWriter;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.ConditionalWriter;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.ProducerIdPool.PooledProducer;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.ErrorCode;

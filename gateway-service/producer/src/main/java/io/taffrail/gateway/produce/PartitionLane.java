@@ -1,9 +1,9 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.PartitionWriter;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.PartitionWriter;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;

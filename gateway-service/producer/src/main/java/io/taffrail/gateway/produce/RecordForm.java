@@ -1,7 +1,7 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.schema.DataForm;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.kernel.fault.ErrorCode;

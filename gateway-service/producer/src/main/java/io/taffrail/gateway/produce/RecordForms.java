@@ -1,6 +1,6 @@
 package io.taffrail.gateway.produce;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.DataForm;
 import io.taffrail.gateway.schema.EncodedData;

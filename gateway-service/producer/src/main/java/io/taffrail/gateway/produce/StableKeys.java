@@ -1,7 +1,7 @@
 package io.taffrail.gateway.produce;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.gateway.schema.StoredKeys.Rows;

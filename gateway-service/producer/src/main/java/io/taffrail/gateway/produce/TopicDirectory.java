@@ -1,12 +1,12 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.NewTopic;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.SchemaRequirement;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.transaction;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;

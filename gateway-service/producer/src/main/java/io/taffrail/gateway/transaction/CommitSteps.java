@@ -1,7 +1,7 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.function.Consumer;

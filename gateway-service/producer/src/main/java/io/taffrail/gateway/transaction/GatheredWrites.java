@@ -1,8 +1,8 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.Committer;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.Committer;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.PartitionWriter.Produced;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;

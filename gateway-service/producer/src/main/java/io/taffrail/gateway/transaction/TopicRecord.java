@@ -1,6 +1,6 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 
 /** A record and its destination topic. */

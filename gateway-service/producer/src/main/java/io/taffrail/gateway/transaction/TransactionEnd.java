@@ -1,6 +1,6 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

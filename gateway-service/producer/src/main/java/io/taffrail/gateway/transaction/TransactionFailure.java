@@ -1,7 +1,7 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.Committer;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.Committer;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.Transactions;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.Transactions;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;

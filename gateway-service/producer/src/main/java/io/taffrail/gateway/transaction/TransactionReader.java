@@ -1,8 +1,8 @@
 package io.taffrail.gateway.transaction;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.RecordEnvelope;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static io.taffrail.gateway.idempotency.Gateways.FIRST;
 import static io.taffrail.gateway.idempotency.Gateways.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.MemoryTransactions.Committed;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.MemoryTransactions.Committed;
 import io.taffrail.gateway.transaction.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.KeyedWrites;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.MemoryTransactions;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.KeyedWrites;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryTransactions;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.FaultyTransactions;

@@ -6,12 +6,12 @@ import static io.taffrail.gateway.idempotency.Gateways.key;
 import static io.taffrail.gateway.idempotency.Gateways.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.MemoryTransactions.Committed;
+import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.MemoryTransactions.Committed;
-import io.taffrail.gateway.link.PartitionWriter.Produced;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;

@@ -3,10 +3,10 @@ package io.taffrail.gateway.produce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ConditionalWriter;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ConditionalWriter;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;

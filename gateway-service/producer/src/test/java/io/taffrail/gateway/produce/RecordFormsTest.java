@@ -2,7 +2,7 @@ package io.taffrail.gateway.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.schema.MemorySchemas;
 import io.taffrail.gateway.schema.SchemaRequirement;
 import io.taffrail.kernel.fault.ErrorCode;

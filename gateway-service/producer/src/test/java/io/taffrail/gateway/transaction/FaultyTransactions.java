@@ -1,11 +1,11 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.PartitionWriter.Produced;
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.Transactions;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.GroupCalls;
+import io.taffrail.gateway.clusterclient.PartitionWriter.Produced;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.Transactions;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import java.nio.ByteBuffer;

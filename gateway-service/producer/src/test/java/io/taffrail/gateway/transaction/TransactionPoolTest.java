@@ -2,13 +2,13 @@ package io.taffrail.gateway.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.MemoryGroups;
-import io.taffrail.gateway.link.MemoryTransactions;
-import io.taffrail.gateway.link.MemoryTransactions.Committed;
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.Transactions;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.MemoryGroups;
+import io.taffrail.gateway.clusterclient.MemoryTransactions;
+import io.taffrail.gateway.clusterclient.MemoryTransactions.Committed;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.Transactions;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;

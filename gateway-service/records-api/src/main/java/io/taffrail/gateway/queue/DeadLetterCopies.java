@@ -1,6 +1,6 @@
 package io.taffrail.gateway.queue;
 
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;

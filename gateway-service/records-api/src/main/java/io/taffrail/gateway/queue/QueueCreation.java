@@ -1,11 +1,11 @@
 package io.taffrail.gateway.queue;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
-import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.NewTopic;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.config.QueueDefaults;

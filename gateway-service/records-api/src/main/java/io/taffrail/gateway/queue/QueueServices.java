@@ -1,10 +1,10 @@
 package io.taffrail.gateway.queue;
 
+import io.taffrail.gateway.clusterclient.AuthorizedClients;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.consume.OpenStreams;
-import io.taffrail.gateway.link.AuthorizedClients;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.runtime.Clock;

@@ -1,5 +1,12 @@
 package io.taffrail.gateway.webhook;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.QueueSession;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.Receipt;
+import io.taffrail.gateway.clusterclient.Received;
+import io.taffrail.gateway.clusterclient.Received.Job;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.DeliveryMemory.Priority;
 import io.taffrail.gateway.delivery.DeliveryMemory.Reservation;
@@ -8,13 +15,6 @@ import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookDelivery;
 import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.QueueSession;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.Receipt;
-import io.taffrail.gateway.link.Received;
-import io.taffrail.gateway.link.Received.Job;
-import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;

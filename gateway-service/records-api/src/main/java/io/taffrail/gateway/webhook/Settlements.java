@@ -1,7 +1,7 @@
 package io.taffrail.gateway.webhook;
 
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
-import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.runtime.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;

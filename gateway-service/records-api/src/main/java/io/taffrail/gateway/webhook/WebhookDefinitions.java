@@ -1,11 +1,11 @@
 package io.taffrail.gateway.webhook;
 
-import io.taffrail.gateway.link.Accounts;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.clusterclient.Accounts;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueCreation;
 import io.taffrail.gateway.queue.QueueServices;

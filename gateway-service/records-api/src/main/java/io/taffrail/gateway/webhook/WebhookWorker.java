@@ -1,5 +1,9 @@
 package io.taffrail.gateway.webhook;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.Received.Job;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.AttemptOutcome;
 import io.taffrail.gateway.delivery.DeliveryMemory;
@@ -9,10 +13,6 @@ import io.taffrail.gateway.delivery.DeliveryPolicy.Settlement;
 import io.taffrail.gateway.delivery.Dispatcher;
 import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.delivery.WebhookDelivery;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.gateway.link.Received.Job;
-import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.kernel.access.Access;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.webhook;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.DeliveryMemory;
 import io.taffrail.gateway.delivery.Message;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.ReaderStart;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;

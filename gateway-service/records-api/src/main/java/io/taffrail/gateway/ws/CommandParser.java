@@ -2,14 +2,14 @@ package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
 import io.taffrail.gateway.stream.Credit;

@@ -1,6 +1,9 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupCalls.Committed;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.consume.ReaderStart;
 import io.taffrail.gateway.http.Problem;
@@ -8,9 +11,6 @@ import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.json.Utf8;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GroupCalls.Committed;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;

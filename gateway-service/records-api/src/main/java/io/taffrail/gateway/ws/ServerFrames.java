@@ -1,9 +1,9 @@
 package io.taffrail.gateway.ws;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.stream.Subscription;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import org.jspecify.annotations.Nullable;

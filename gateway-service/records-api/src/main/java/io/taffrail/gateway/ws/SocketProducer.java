@@ -1,10 +1,10 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.produce.Backpressure;
 import io.taffrail.gateway.produce.NewRecord;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.ws;
 
 import io.micrometer.core.instrument.Counter;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;

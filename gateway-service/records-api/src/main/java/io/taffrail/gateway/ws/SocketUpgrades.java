@@ -1,14 +1,14 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.ReaderStart;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteServlet;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.rest.queue.QueueEndpoint.WorkerSockets;
 import io.taffrail.gateway.rest.read.SubscribeQuery;

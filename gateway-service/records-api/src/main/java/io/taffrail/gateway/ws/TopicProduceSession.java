@@ -1,9 +1,9 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.Utf8;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
 import io.taffrail.kernel.access.Operation;

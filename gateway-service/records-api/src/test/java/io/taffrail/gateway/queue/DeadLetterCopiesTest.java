@@ -2,7 +2,7 @@ package io.taffrail.gateway.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.registry;
 
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.ConditionalWriter;
-import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.ConditionalWriter;
+import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.registry;
 
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.LogFollower;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.LogFollower;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.registry;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ConditionalWriter;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ConditionalWriter;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;

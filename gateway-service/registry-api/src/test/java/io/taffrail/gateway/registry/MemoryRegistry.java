@@ -1,6 +1,6 @@
 package io.taffrail.gateway.registry;
 
-import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.ThreadLoop;
 import io.taffrail.schema.rules.ParsedSchemas;

@@ -2,8 +2,8 @@ package io.taffrail.gateway.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.schema.Mode;
 import io.taffrail.schema.RegisteredSchema;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.app.signin;
 
-import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.clusterclient.Accounts;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Caller;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.app.signin;
 
+import io.taffrail.gateway.clusterclient.Accounts;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Accounts;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.Caller;
 import java.io.IOException;

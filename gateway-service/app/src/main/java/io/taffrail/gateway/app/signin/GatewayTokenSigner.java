@@ -2,7 +2,7 @@ package io.taffrail.gateway.app.signin;
 
 import com.nimbusds.jose.jwk.source.ImmutableSecret;
 import io.taffrail.gateway.access.Credential;
-import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.clusterclient.Accounts;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.app.signin;
 
-import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.clusterclient.Accounts;
 import io.taffrail.kernel.access.KeyText;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.JwtValidator;

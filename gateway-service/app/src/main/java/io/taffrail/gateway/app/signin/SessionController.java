@@ -2,11 +2,11 @@ package io.taffrail.gateway.app.signin;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.GroupCalls;
-import io.taffrail.gateway.link.GroupCalls.Heartbeat;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.GroupCalls;
+import io.taffrail.gateway.clusterclient.GroupCalls.Heartbeat;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeUnregistered;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;

@@ -3,8 +3,8 @@ package io.taffrail.gateway.rest.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.ws.SocketProbe;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;

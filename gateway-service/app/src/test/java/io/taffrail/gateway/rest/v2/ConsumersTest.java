@@ -10,13 +10,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.PullBatch;
 import io.taffrail.gateway.consume.PullConsumer;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.consume.PullOptions;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.TopicPartition;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;

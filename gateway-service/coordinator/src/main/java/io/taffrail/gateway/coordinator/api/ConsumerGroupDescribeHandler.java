@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerGroupDescription;
 import io.taffrail.gateway.coordinator.group.consumer.DescribeConsumerGroup;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;

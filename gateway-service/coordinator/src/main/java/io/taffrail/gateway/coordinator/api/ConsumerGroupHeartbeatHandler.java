@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.protocol.api.WireIds;

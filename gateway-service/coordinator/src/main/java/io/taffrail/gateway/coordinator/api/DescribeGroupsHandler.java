@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Describe;
 import io.taffrail.gateway.coordinator.group.classic.GroupDescription;
 import io.taffrail.gateway.coordinator.group.classic.GroupDescription.Described;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.transaction.Transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Describe;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;

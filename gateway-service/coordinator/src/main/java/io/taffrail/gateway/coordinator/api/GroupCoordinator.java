@@ -1,5 +1,7 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.LocalGroups;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.CoordinatorRuntime;
@@ -9,8 +11,6 @@ import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.share.ShareLimits;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.LocalGroups;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.gateway.coordinator.group.classic.JoinResult;
 import io.taffrail.gateway.coordinator.group.classic.JoinResult.Participant;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Leave;
 import io.taffrail.gateway.coordinator.group.classic.LeaveResult;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;

@@ -2,10 +2,10 @@ package io.taffrail.gateway.coordinator.api;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.transaction.Transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.ListAll;
 import io.taffrail.gateway.coordinator.transaction.TransactionStatus;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;

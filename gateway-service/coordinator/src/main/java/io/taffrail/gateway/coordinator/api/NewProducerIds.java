@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Identified;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;

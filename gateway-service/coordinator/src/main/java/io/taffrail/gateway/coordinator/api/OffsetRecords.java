@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.api.WireIds;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;

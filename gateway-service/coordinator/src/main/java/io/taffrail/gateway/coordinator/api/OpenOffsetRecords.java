@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.offsets.PendingOffset;
 import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.protocol.wire.EndedOffsets;

@@ -3,12 +3,12 @@ package io.taffrail.gateway.coordinator.api;
 import static io.taffrail.gateway.coordinator.api.ShareGroupHandlers.allOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.taffrail.gateway.clusterclient.QueueLeaders;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
 import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
-import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;

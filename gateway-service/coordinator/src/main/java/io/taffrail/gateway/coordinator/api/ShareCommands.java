@@ -2,8 +2,8 @@ package io.taffrail.gateway.coordinator.api;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.QueueLeaders;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.QueueLeaders;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.QueueCommand;

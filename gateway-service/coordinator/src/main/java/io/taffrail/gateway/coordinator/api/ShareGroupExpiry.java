@@ -3,14 +3,14 @@ package io.taffrail.gateway.coordinator.api;
 import static io.taffrail.gateway.coordinator.api.ShareGroupHandlers.allOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.DeleteGroup;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.ListGroups;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Listed;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.config.QueueDefaults;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;

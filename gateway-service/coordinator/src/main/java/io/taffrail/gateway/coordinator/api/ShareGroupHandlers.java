@@ -1,9 +1,9 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.share.ShareProtocol;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Description;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;

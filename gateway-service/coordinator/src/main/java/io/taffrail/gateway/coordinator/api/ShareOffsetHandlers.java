@@ -4,12 +4,12 @@ import static io.taffrail.gateway.coordinator.api.ShareCommands.send;
 import static io.taffrail.gateway.coordinator.api.ShareGroupHandlers.allOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.QueueLeaders;
 import io.taffrail.gateway.coordinator.api.ShareGroupHandlers.Handler;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TransactionMarkers;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.CoordinatorRuntime;
@@ -11,8 +13,6 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Done;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Marked;
 import io.taffrail.gateway.coordinator.transaction.TransactionSettings;
 import io.taffrail.gateway.coordinator.transaction.TransactionWritten;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;

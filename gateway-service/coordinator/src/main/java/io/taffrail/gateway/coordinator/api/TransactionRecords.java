@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.CoordinatorRecordCodec;
 import io.taffrail.gateway.coordinator.transaction.Transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionStatus;
 import io.taffrail.gateway.coordinator.transaction.TransactionWritten;
-import io.taffrail.gateway.link.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest;
-import io.taffrail.gateway.link.CallResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Announce;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Announced;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group;
 
-import io.taffrail.gateway.link.LocalGroups.LocalGroup;
+import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.List;
 

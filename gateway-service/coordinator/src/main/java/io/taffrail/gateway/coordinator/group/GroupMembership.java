@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Turn;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Set;

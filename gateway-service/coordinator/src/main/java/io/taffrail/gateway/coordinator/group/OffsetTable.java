@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.coordinator.markers;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.TransactionMarkers;
 import io.taffrail.gateway.coordinator.CoordinatorOutbox;
 import io.taffrail.gateway.coordinator.CoordinatorPorts;
 import io.taffrail.gateway.coordinator.markers.NodeQueue.Part;
 import io.taffrail.gateway.coordinator.transaction.MarkersDue;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.markers;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

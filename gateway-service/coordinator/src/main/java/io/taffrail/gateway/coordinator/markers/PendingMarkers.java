@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.markers;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.TransactionMarkers.Marker;
 import io.taffrail.gateway.coordinator.transaction.MarkersDue;
-import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.link.TransactionMarkers.Marker;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

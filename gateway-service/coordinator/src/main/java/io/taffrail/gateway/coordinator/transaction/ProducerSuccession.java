@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.transaction;
 
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.AbortTarget;

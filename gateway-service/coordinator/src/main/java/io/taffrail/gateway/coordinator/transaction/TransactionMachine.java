@@ -1,5 +1,7 @@
 package io.taffrail.gateway.coordinator.transaction;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.CoordinatorStateMachine;
 import io.taffrail.gateway.coordinator.Growth;
@@ -20,8 +22,6 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
 import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Expiry;
 import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Overdue;
 import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Slow;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.transaction;
 
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.CoordinatorRequest;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.wire.AbortTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

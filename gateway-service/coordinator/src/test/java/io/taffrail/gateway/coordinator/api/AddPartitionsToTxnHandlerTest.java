@@ -2,10 +2,10 @@ package io.taffrail.gateway.coordinator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.taffrail.gateway.coordinator.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.CoordinatorRequest;
 import io.taffrail.gateway.coordinator.Rehearsal;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;

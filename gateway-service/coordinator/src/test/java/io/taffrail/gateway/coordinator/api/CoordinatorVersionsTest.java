@@ -2,8 +2,8 @@ package io.taffrail.gateway.coordinator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.NoGroupsHandler;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.taffrail.gateway.coordinator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.offsets.PendingOffset;
 import io.taffrail.gateway.coordinator.group.offsets.PendingOffsetChanged;
-import io.taffrail.gateway.link.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.UUID;

@@ -2,11 +2,11 @@ package io.taffrail.gateway.coordinator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.kernel.config.QueueDefaults;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;

@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Rehearsal;
 import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
@@ -14,7 +15,6 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;

@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Rehearsal;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
@@ -13,7 +14,6 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransactio
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;

@@ -2,6 +2,8 @@ package io.taffrail.gateway.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Rehearsal;
 import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Add;
@@ -12,8 +14,6 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Identified;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Marked;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
-import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.wire.AbortTarget;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.dashboard.live;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.dashboard.Channel;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.dashboard.Update;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

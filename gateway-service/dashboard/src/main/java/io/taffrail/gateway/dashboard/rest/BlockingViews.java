@@ -2,12 +2,12 @@ package io.taffrail.gateway.dashboard.rest;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.dashboard.Channel;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.CallResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

@@ -2,12 +2,12 @@ package io.taffrail.gateway.dashboard.rest;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.admin.StrictRequest;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters.Change;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters.ConnectCluster;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters.ConnectorPlugin;
 import io.taffrail.gateway.http.PlanRequest;
-import io.taffrail.gateway.rest.v3.StrictRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.dashboard.rest;
 
+import io.taffrail.gateway.admin.Failures;
 import io.taffrail.gateway.dashboard.Channel.InvalidChannelException;
 import io.taffrail.gateway.http.Problem;
-import io.taffrail.gateway.rest.v3.Failures;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;

@@ -4,6 +4,7 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.dashboard.sample.KeySampler;
 import io.taffrail.gateway.dashboard.sample.KeyViews.KeySample;
 import io.taffrail.gateway.dashboard.sample.SchemaSampler;
@@ -13,7 +14,6 @@ import io.taffrail.gateway.dashboard.sample.VolumeCounter.RecordCount;
 import io.taffrail.gateway.dashboard.sample.VolumeCounter.Volume;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.suggest.NoSuggestion;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.dashboard.sample;
 
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.Iterator;

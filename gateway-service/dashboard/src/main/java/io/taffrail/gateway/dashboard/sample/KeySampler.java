@@ -1,9 +1,9 @@
 package io.taffrail.gateway.dashboard.sample;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.dashboard.sample.KeyViews.KeySample;
 import io.taffrail.gateway.dashboard.sample.KeyViews.SampledPartition;
 import io.taffrail.gateway.dashboard.sample.NewestRecords.Sample;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.dashboard.sample;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.ReadCursor;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.LogBounds;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.ReadCursor;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.kernel.fault.ErrorCode;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.dashboard.sample;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.sample.KeyViews.SampledPartition;
 import io.taffrail.gateway.lag.LogBounds;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard.sample;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.dashboard.sample.NewestRecords.Sample;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchReader;

@@ -2,11 +2,11 @@ package io.taffrail.gateway.dashboard.sql;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.lag.LogBounds;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.TopicSubjects;

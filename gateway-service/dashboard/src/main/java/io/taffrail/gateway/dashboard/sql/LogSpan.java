@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard.sql;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard.sql;
 
-import io.taffrail.gateway.link.CallResult;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.sql.SqlFailure;

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard.sql;
 
 import io.taffrail.gateway.access.ReadPermission;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.search.MatchSink;

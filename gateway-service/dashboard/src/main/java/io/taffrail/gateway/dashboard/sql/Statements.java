@@ -1,11 +1,11 @@
 package io.taffrail.gateway.dashboard.sql;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
 import io.taffrail.gateway.dashboard.sql.AuthorizedTopics.Logs;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ClusterMetadata;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.sql.process.EngineProcesses;

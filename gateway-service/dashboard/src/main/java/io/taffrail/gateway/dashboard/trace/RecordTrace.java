@@ -1,6 +1,10 @@
 package io.taffrail.gateway.dashboard.trace;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.BrokerProbe;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.dashboard.trace.LeaderStatusHistory.Span;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Failure;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Leader;
@@ -9,10 +13,6 @@ import io.taffrail.gateway.dashboard.trace.TraceViews.ReplicaStatus;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Stage;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
 import io.taffrail.gateway.keys.Murmur2;
-import io.taffrail.gateway.link.BrokerProbe;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.Deliveries;
 import io.taffrail.gateway.produce.NewRecord;

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.dashboard.trace;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.BrokerProbe;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
-import io.taffrail.gateway.link.BrokerProbe;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.TopicDirectory;

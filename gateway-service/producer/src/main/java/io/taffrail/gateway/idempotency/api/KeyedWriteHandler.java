@@ -1,7 +1,7 @@
 package io.taffrail.gateway.idempotency.api;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.idempotency.IdempotencyPartitions;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;

@@ -2,13 +2,13 @@ package io.taffrail.gateway.rest.queue;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.gateway.clusterclient.ClusterAdmin;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.clusterclient.WorkQueue;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.ClusterAdmin;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueCreation;
 import io.taffrail.gateway.queue.QueueServices;

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.rest.read;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.stream.ResumeToken;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

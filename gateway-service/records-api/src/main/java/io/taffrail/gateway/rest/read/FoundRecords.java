@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest.read;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.schema.KnownSchemas;

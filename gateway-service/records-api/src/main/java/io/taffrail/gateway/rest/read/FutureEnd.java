@@ -1,9 +1,9 @@
 package io.taffrail.gateway.rest.read;
 
 import io.taffrail.gateway.access.ReadPermission;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.search.SearchPlan;
 import io.taffrail.gateway.search.SearchProgress;
 import io.taffrail.gateway.stream.StartPosition;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.rest.read;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;

@@ -2,15 +2,15 @@ package io.taffrail.gateway.rest.read;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.Read;
+import io.taffrail.gateway.clusterclient.ReadCursor;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.ReadCursor;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;

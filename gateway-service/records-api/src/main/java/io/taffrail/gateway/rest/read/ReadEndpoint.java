@@ -4,6 +4,8 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.ReadPermission;
 import io.taffrail.gateway.cloudevents.StructuredEvent;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.ReaderStart;
@@ -11,8 +13,6 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.rest.connection.StreamingResponse;

@@ -3,13 +3,13 @@ package io.taffrail.gateway.rest.read;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.filter.Condition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.rest.connection.StreamingResponse;

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.rest.read;
 
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.Spool;

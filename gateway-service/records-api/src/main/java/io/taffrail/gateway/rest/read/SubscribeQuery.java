@@ -1,12 +1,12 @@
 package io.taffrail.gateway.rest.read;
 
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.OnReset;

@@ -2,8 +2,8 @@ package io.taffrail.gateway.rest.read;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.rest.read.TimeMerge.Upcoming;

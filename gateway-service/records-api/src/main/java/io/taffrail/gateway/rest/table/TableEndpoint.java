@@ -3,12 +3,12 @@ package io.taffrail.gateway.rest.table;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.rest.read.ProxyRecords;

@@ -2,14 +2,14 @@ package io.taffrail.gateway.rest.table;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.filter.KeyBytes;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.LenientBase64;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.write.ProduceRequest;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;

@@ -4,13 +4,13 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.ConditionalProducer;

@@ -3,8 +3,8 @@ package io.taffrail.gateway.rest.v2;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.clusterclient.ClusterMetadata;
 import io.taffrail.gateway.http.ProxyErrors;
-import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.util.List;

@@ -2,6 +2,10 @@ package io.taffrail.gateway.rest.v2;
 
 import static io.taffrail.gateway.rest.v2.ConsumerBody.byPartition;
 
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.GroupCalls.Position;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.PullBatch;
 import io.taffrail.gateway.consume.PullConsumer;
 import io.taffrail.gateway.consume.PullOptions.Offsets;
@@ -9,10 +13,6 @@ import io.taffrail.gateway.consume.TopicPattern;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.GroupCalls.Position;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v2.ConsumerBody.Commit;
 import io.taffrail.gateway.rest.v2.ConsumerBody.Entry;
 import io.taffrail.gateway.rest.v2.ConsumerBody.Partitions;

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.taffrail.gateway.clusterclient.Isolation;
 import io.taffrail.gateway.consume.PullOptions;
 import io.taffrail.gateway.consume.PullOptions.Offsets;
 import io.taffrail.gateway.consume.PullOptions.Reset;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.rest.read.ProxyFormats;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

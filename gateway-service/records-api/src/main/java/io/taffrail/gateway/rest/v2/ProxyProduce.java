@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest.v2;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -11,7 +12,6 @@ import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
 import io.taffrail.gateway.rest.read.ProxyFormats;

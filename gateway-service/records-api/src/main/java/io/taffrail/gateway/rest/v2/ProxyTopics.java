@@ -3,12 +3,12 @@ package io.taffrail.gateway.rest.v2;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.read.SubscribeQuery;
 import io.taffrail.kernel.access.Access;

@@ -4,13 +4,13 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.gateway.http.route.RouteServlet;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.peer.PeerClient;

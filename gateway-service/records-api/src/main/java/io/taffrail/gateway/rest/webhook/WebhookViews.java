@@ -2,10 +2,10 @@ package io.taffrail.gateway.rest.webhook;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.delivery.Attempt;
 import io.taffrail.gateway.delivery.WebhookRecordId;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.queue.QueueAdministration;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.rest.write;
 
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.util.Set;

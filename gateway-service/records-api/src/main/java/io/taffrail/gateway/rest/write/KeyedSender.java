@@ -1,12 +1,12 @@
 package io.taffrail.gateway.rest.write;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.write.RequestKey.Hashes;
 import io.taffrail.gateway.transaction.AtomicWrite;

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.rest.write;
 
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.LenientBase64;
 import io.taffrail.gateway.json.Timestamps;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.protocol.records.RecordHeader;

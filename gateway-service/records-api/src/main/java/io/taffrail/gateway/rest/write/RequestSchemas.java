@@ -3,9 +3,9 @@ package io.taffrail.gateway.rest.write;
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.rest.write;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonStream;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.produce.Backpressure;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;

@@ -4,11 +4,11 @@ import static io.taffrail.gateway.http.ProblemException.orProblem;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.link.CallResult;
-import io.taffrail.gateway.link.ProduceAcks;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;

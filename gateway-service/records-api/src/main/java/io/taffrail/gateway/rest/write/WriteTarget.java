@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest.write;
 
-import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

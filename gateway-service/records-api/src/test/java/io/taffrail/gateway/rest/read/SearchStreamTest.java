@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadPermission;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
+import io.taffrail.gateway.clusterclient.ProduceAcks;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.http.IncompleteResponseException;
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.ProduceAcks;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.schema.KnownSchemas;

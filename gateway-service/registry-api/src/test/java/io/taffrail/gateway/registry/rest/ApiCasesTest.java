@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.clusterclient.MemoryCluster;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.registry.MemoryRegistry;
 import io.taffrail.kernel.runtime.Clock;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupMembership;
@@ -8,7 +9,6 @@ import io.taffrail.gateway.coordinator.group.RecentRebalances;
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.Group;
@@ -11,7 +12,6 @@ import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberSubscribed;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolved;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolved.Resolution;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;

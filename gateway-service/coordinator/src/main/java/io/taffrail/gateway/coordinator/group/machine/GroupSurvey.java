@@ -1,11 +1,11 @@
 package io.taffrail.gateway.coordinator.group.machine;
 
+import io.taffrail.gateway.clusterclient.LocalGroups.LocalGroup;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupMembership;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.share.ShareGroup;
-import io.taffrail.gateway.link.LocalGroups.LocalGroup;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.coordinator.group.offsets;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.List;

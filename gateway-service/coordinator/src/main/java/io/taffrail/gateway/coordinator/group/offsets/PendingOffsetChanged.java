@@ -1,7 +1,7 @@
 package io.taffrail.gateway.coordinator.group.offsets;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
-import io.taffrail.gateway.link.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.offsets;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
@@ -11,7 +12,6 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransactio
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.coordinator.group.offsets.PendingOffsets.Key;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;

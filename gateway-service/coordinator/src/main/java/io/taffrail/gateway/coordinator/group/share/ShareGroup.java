@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.share;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupMembership;
@@ -7,7 +8,6 @@ import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.RecentRebalances;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Member;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;

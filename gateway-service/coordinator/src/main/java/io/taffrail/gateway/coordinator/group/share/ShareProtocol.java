@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.share;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.Group;
@@ -10,7 +11,6 @@ import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Assigned;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Description;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Heartbeat;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;

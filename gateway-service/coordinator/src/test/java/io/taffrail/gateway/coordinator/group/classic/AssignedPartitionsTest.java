@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;

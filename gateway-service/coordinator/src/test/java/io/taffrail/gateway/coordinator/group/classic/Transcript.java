@@ -2,11 +2,11 @@ package io.taffrail.gateway.coordinator.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.Rehearsal;
 import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
-import io.taffrail.gateway.link.CallResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.link.GatewayIncarnation;
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
 import io.taffrail.gateway.coordinator.Call;
 import io.taffrail.gateway.coordinator.CoordinatorStateMachine;
 import io.taffrail.gateway.coordinator.Rehearsal;
@@ -9,7 +10,6 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.coordinator.group.convert;
 
+import io.taffrail.gateway.clusterclient.CallResult;
 import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
@@ -13,7 +14,6 @@ import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.classic.SyncResult;
-import io.taffrail.gateway.link.CallResult;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.group.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.TopicPartition;
 import io.taffrail.gateway.coordinator.CoordinatorRecordCodec;
 import io.taffrail.gateway.coordinator.api.GroupRecords;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.DeleteGroup;
@@ -11,7 +12,6 @@ import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Delete;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -2,11 +2,11 @@ package io.taffrail.gateway.coordinator.group.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
 import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.MigrationPolicy;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Snapshot;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.GroupEpoch;
-import io.taffrail.gateway.link.GatewayIncarnation;
 import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.group.convert;
 
+import io.taffrail.gateway.clusterclient.GatewayIncarnation;
 import io.taffrail.gateway.coordinator.Rehearsal.Requested;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerHeartbeatResult;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
-import io.taffrail.gateway.link.GatewayIncarnation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,0 @@
-/**
- * The requests that a backup or restore sends to a cluster, with their routing and retries.
- * Thread-safe.
- */
-@NullMarked
-package io.taffrail.backup.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,8 @@
+/**
+ * The requests that a backup or restore sends to a cluster, with their routing and retries.
+ * Thread-safe.
+ */
+@NullMarked
+package io.taffrail.backup.kafka;
+
+import org.jspecify.annotations.NullMarked;

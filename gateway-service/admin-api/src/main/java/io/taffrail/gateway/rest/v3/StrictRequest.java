@@ -1,6 +1,0 @@
-package io.taffrail.gateway.rest.v3;
-
-/**
- * A request body whose unknown fields are rejected, because ignoring them would change its meaning.
- */
-public interface StrictRequest {}

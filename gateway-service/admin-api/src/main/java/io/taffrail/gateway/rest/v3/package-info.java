@@ -1,9 +1,0 @@
-/**
- * The admin API, compatible with Confluent's REST API v3: clusters, brokers, topics, partitions and
- * settings. Reads use this node's metadata image. Changes go to the controller, and the response is
- * sent once the image reflects them.
- */
-@NullMarked
-package io.taffrail.gateway.rest.v3;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,112 @@
+package io.taffrail.gateway.clusterclient;
+
+import io.taffrail.kernel.runtime.Sleeper;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Reads record batches and offsets from a partition's leader. By default it sees all replicated
+ * records; {@link #of} returns a reader with another isolation level.
+ */
+public interface PartitionReader {
+
+    /** Kafka's timestamp for requesting the log start from {@link #offset}. */
+    long EARLIEST = -2;
+
+    /** Kafka's timestamp for requesting the log end from {@link #offset}. */
+    long LATEST = -1;
+
+    /**
+     * Waits up to {@code maxWaitMs} for data at the offset, and reads whole batches, starting with
+     * the one that contains it. Use a {@link ReadCursor}, which interprets the result.
+     */
+    CompletableFuture<CallResult<Fetched>> fetch(
+            TopicPartition partition, long offset, int maxBytes, int maxWaitMs);
+
+    /** As above, with the given isolation level. */
+    default CompletableFuture<CallResult<Fetched>> fetch(
+            TopicPartition partition,
+            long offset,
+            int maxBytes,
+            int maxWaitMs,
+            Isolation isolation) {
+        return fetch(partition, offset, maxBytes, maxWaitMs);
+    }
+
+    /**
+     * The first offset whose timestamp is at or after the given one, or the log end if there is
+     * none. {@link #EARLIEST} and {@link #LATEST} request the log start and end.
+     */
+    CompletableFuture<CallResult<Long>> offset(TopicPartition partition, long timestampMs);
+
+    /** As above, with the log end of the given isolation level. */
+    default CompletableFuture<CallResult<Long>> offset(
+            TopicPartition partition, long timestampMs, Isolation isolation) {
+        return offset(partition, timestampMs);
+    }
+
+    /** As {@link #offset} for many partitions, with one request to each leader. */
+    default CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
+            Collection<TopicPartition> partitions, long timestampMs) {
+        return ofEach(partitions, partition -> offset(partition, timestampMs));
+    }
+
+    /** As above, with the log ends of the given isolation level. */
+    default CompletableFuture<Map<TopicPartition, CallResult<Long>>> offsets(
+            Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
+        return ofEach(partitions, partition -> offset(partition, timestampMs, isolation));
+    }
+
+    private static CompletableFuture<Map<TopicPartition, CallResult<Long>>> ofEach(
+            Collection<TopicPartition> partitions,
+            Function<TopicPartition, CompletableFuture<CallResult<Long>>> query) {
+        CompletableFuture<Map<TopicPartition, CallResult<Long>>> all =
+                CompletableFuture.completedFuture(new HashMap<>());
+        for (TopicPartition partition : new LinkedHashSet<>(partitions)) {
+            all =
+                    all.thenCombine(
+                            query.apply(partition),
+                            (found, response) -> {
+                                found.put(partition, response);
+                                return found;
+                            });
+        }
+        return all;
+    }
+
+    /** Requests the current leaders from the controller. Returns false if it is unreachable. */
+    default CompletableFuture<Boolean> refreshLeaders() {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    /** How blocking readers wait before they retry. */
+    default Sleeper sleeper() {
+        return Sleeper.SYSTEM;
+    }
+
+    /** Returns a reader that uses the given isolation level for every request. */
+    default PartitionReader of(Isolation isolation) {
+        return new IsolatedReader(this, isolation);
+    }
+
+    /**
+     * The result of a fetch.
+     *
+     * @param batches zero or more batches; the first may begin before the requested offset. With
+     *     {@code read_committed}, the batches of aborted transactions are empty
+     * @param endOffset how far the reader may currently read: the high watermark or, with {@code
+     *     read_committed}, the last stable offset, where the first open transaction begins
+     */
+    record Fetched(ByteBuffer batches, long highWatermark, long logStartOffset, long endOffset) {
+
+        /** For a {@code read_uncommitted} reader. */
+        public Fetched(ByteBuffer batches, long highWatermark, long logStartOffset) {
+            this(batches, highWatermark, logStartOffset, highWatermark);
+        }
+    }
+}

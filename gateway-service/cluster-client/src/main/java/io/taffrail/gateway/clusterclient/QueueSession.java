@@ -1,0 +1,44 @@
+package io.taffrail.gateway.clusterclient;
+
+import io.taffrail.protocol.wire.HeldLocks;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.WorkerSession;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One worker's share sessions at the leaders of a queue. If this gateway loses its connection to a
+ * leader, the worker's records there are released without spending an attempt. Calls block, and
+ * must not overlap unless stated otherwise.
+ */
+public interface QueueSession {
+
+    /**
+     * Locks up to {@code recordsMax} of the records that are available now, at one leader.
+     *
+     * @param bytesMax can be exceeded by the first batch
+     * @param lockMs or {@link QueueCommand#GROUP_DEFAULT}
+     */
+    CallResult<Received> receive(int recordsMax, int bytesMax, long lockMs);
+
+    /** What the leaders last reported. */
+    HeldLocks heldLocks();
+
+    /** Updates {@link #heldLocks}, and keeps the connections from becoming idle. */
+    void refresh();
+
+    /** Records that the worker is active. Any thread. */
+    void onCommand();
+
+    /** Must follow each {@link WorkQueue#settle} of a worker that has a limit. Any thread. */
+    void onSettled(List<String> receipts, Action action, long millis, List<QueueResult> results);
+
+    /**
+     * Does not block. The future never fails.
+     *
+     * @param step what happens to the unsettled records
+     */
+    CompletableFuture<?> close(WorkerSession.Step step);
+}

@@ -1,0 +1,119 @@
+package io.taffrail.gateway.clusterclient;
+
+import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/** The outcome of reading a partition at an offset. An empty response can mean three of these. */
+public sealed interface Read {
+
+    /**
+     * Everything between two offsets. The range may have no record: compaction, transaction markers
+     * and aborted transactions leave gaps.
+     *
+     * @param fetched its first batch may begin before {@code fromOffset}, and its last may be
+     *     incomplete
+     */
+    record Records(TopicPartition partition, Fetched fetched, long fromOffset, long nextOffset)
+            implements Read {
+
+        /** Visits the records of the range in order, until the visitor returns false. */
+        public void forEach(Visitor visitor) throws CorruptBatchException {
+            ByteBuffer bytes = fetched.batches();
+            var header = new BatchHeader();
+            try (var batch = newReader()) {
+                for (int at = bytes.position();
+                        header.wrapIfComplete(bytes, at);
+                        at += header.sizeInBytes()) {
+                    if (!header.isCrcValid()) {
+                        throw new CorruptBatchException(
+                                header + " of " + partition + " does not match its checksum");
+                    }
+                    if (header.isControl() || header.lastOffset() < fromOffset) {
+                        continue;
+                    }
+                    batch.open(bytes, at);
+                    while (batch.next()) {
+                        if (batch.offset() >= fromOffset && !visitor.visit(batch)) {
+                            return;
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /** The leader has nothing at this offset that the reader may see now. */
+    record CaughtUp() implements Read {}
+
+    /** Nothing was read, and there may be records. */
+    sealed interface Failure extends Read {
+        Rejection why();
+    }
+
+    /** A retry may succeed: the leader is moving, opening its log or newly elected. */
+    record NotAvailable(Rejection why) implements Failure {}
+
+    /** The offset is before the start of the log or after its end. */
+    record OutOfRange(Rejection why) implements Failure {}
+
+    /** A retry would fail too: the topic is deleted, or its only copy is damaged. */
+    record Failed(Rejection why) implements Failure {}
+
+    /** Receives a reader that is positioned on a record. */
+    @FunctionalInterface
+    interface Visitor {
+        /**
+         * @return whether to continue
+         */
+        boolean visit(BatchReader record) throws CorruptBatchException;
+    }
+
+    /** Classifies the error of a fetch or of a request for offsets. */
+    static Failure failure(Rejection why) {
+        ErrorCode reason = why.reason();
+        if (reason == ErrorCode.OFFSET_OUT_OF_RANGE) {
+            return new OutOfRange(why);
+        }
+        return reason.isRetriable() && !reason.isUnknownTopic()
+                ? new NotAvailable(why)
+                : new Failed(why);
+    }
+
+    /**
+     * A broker can learn of a new topic or partition later than the gateway. While the gateway's
+     * metadata has the topic, a leader that does not know it is therefore only unavailable.
+     */
+    static <T> CallResult<T> ofLeader(CallResult<T> response, UUID topicId, MetadataImage image) {
+        if (response instanceof CallResult.Failure<T>(Rejection why)
+                && why.reason().isUnknownTopic()
+                && image.topic(topicId) instanceof TopicImage topic) {
+            return CallResult.failure(
+                    ErrorCode.LEADER_NOT_AVAILABLE,
+                    "a partition of topic "
+                            + topic.name()
+                            + " is not known to its leader yet: retry");
+        }
+        return response;
+    }
+
+    /** For batches that a broker has accepted: the limits are above those of any topic. */
+    static BatchReader newReader() {
+        return new BatchReader(256 << 20, 1L << 30);
+    }
+
+    static boolean isRetriable(Rejection why) {
+        return failure(why) instanceof NotAvailable;
+    }
+
+    static Rejection corrupt(CorruptBatchException e) {
+        return new Rejection(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+    }
+}

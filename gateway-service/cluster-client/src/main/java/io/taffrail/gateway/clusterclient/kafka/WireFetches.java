@@ -1,0 +1,199 @@
+package io.taffrail.gateway.clusterclient.kafka;
+
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.Isolation;
+import io.taffrail.gateway.clusterclient.PartitionReader.Fetched;
+import io.taffrail.gateway.clusterclient.TopicPartition;
+import io.taffrail.gateway.clusterclient.kafka.LongPolls.Poll;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.TimedExecutor;
+import io.taffrail.protocol.client.Lane;
+import io.taffrail.protocol.client.LanePurpose;
+import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.records.CommittedBatches;
+import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/**
+ * Sends Fetch requests to partition leaders. A broker responds in order, so there are at most four
+ * connections to each: for small reads, for large reads, and for the long polls of each isolation
+ * level.
+ */
+final class WireFetches {
+
+    private static final int SMALL_BYTES_MAX = 64 * 1024;
+
+    private final NodeClient client;
+    private final Leaders leaders;
+    private final Clock clock;
+    private final TimedExecutor thread;
+    private final Map<Broker, LongPolls> polls = new HashMap<>();
+
+    WireFetches(NodeClient client, Leaders leaders, Clock clock) {
+        this.client = client;
+        this.leaders = leaders;
+        this.clock = clock;
+        this.thread = client.eventLoop();
+    }
+
+    CompletableFuture<CallResult<Fetched>> fetch(
+            TopicPartition partition,
+            long offset,
+            int maxBytes,
+            int maxWaitMs,
+            Isolation isolation) {
+        return leaders.of(partition)
+                .thenRequest(leader -> {
+                    var poll =
+                            new Poll(
+                                    partition,
+                                    leader,
+                                    offset,
+                                    maxBytes,
+                                    clock.nanoTime() + maxWaitMs * 1_000_000L,
+                                    new CompletableFuture<>());
+                    return (maxWaitMs > 0 ? longPoll(poll, isolation) : fetchNow(poll, isolation))
+                            .thenApply(response -> leaders.checked(leader, response));
+                });
+    }
+
+    private CompletableFuture<CallResult<Fetched>> longPoll(Poll poll, Isolation isolation) {
+        try {
+            thread.execute(() ->
+                    polls.computeIfAbsent(
+                                    new Broker(poll.leader().address(), isolation),
+                                    broker -> new LongPolls(new Port(broker), isolation, clock))
+                            .add(poll));
+        } catch (RejectedExecutionException stopped) {
+            poll.result()
+                    .complete(
+                            CallResult.failure(
+                                    ErrorCode.NETWORK_EXCEPTION, "the gateway is shutting down"));
+        }
+        return poll.result();
+    }
+
+    private CompletableFuture<CallResult<Fetched>> fetchNow(Poll poll, Isolation isolation) {
+        var topic =
+                ClientFetchSession.topic(poll.leader().topicId())
+                        .setPartitions(
+                                List.of(ClientFetchSession.partition(poll.key(), poll.position())));
+        var request =
+                ClientFetchSession.request(0, isolation)
+                        .setMaxBytes(poll.maxBytes())
+                        .setTopics(List.of(topic));
+        Lane lane =
+                poll.maxBytes() > SMALL_BYTES_MAX
+                        ? LanePurpose.LARGE_READ.lane()
+                        : LanePurpose.READ.lane();
+        return send(poll.leader().address(), lane, request, "the leader of " + poll.partition())
+                .thenApply(sent ->
+                        sent.flatMap(response -> only(response, poll.partition(), isolation)));
+    }
+
+    private static CallResult<Fetched> only(
+            FetchResponseData response, TopicPartition partition, Isolation isolation) {
+        return CallErrors.isError(response.errorCode())
+                ? CallErrors.of(response.errorCode(), null, "reading " + partition)
+                : result(
+                        response.responses().getFirst().partitions().getFirst(),
+                        partition,
+                        isolation,
+                        false);
+    }
+
+    private CompletableFuture<CallResult<FetchResponseData>> send(
+            NodeAddress broker, Lane lane, FetchRequestData request, String name) {
+        return client.send(
+                        broker,
+                        lane,
+                        request,
+                        request.maxWaitMs() + WirePartitions.GRACE_MS,
+                        FetchResponseData.class)
+                .handle((response, failure) ->
+                        failure == null
+                                ? CallResult.of(response)
+                                : CallErrors.unreachable(failure, name));
+    }
+
+    /**
+     * @param isShared whether the response has other partitions, whose memory a slice would retain
+     */
+    static CallResult<Fetched> result(
+            PartitionData data, TopicPartition partition, Isolation isolation, boolean isShared) {
+        if (CallErrors.isError(data.errorCode())) {
+            return CallErrors.of(data.errorCode(), null, "reading " + partition);
+        }
+        ByteBuffer batches = batches(data);
+        if (isShared) {
+            batches = ByteBuffer.allocate(batches.remaining()).put(batches).flip();
+        }
+        var aborted = data.abortedTransactions();
+        if (isolation == Isolation.COMMITTED && aborted != null) {
+            batches =
+                    CommittedBatches.of(
+                            batches,
+                            aborted.stream()
+                                    .map(each -> new Aborted(each.producerId(), each.firstOffset()))
+                                    .toList());
+        }
+        return CallResult.of(fetched(data, batches, isolation));
+    }
+
+    static ByteBuffer batches(PartitionData data) {
+        return data.records() instanceof MemoryRecords records
+                ? records.buffer()
+                : ByteBuffer.allocate(0);
+    }
+
+    static Fetched fetched(PartitionData data, ByteBuffer batches, Isolation isolation) {
+        return new Fetched(
+                batches,
+                data.highWatermark(),
+                data.logStartOffset(),
+                isolation == Isolation.COMMITTED ? data.lastStableOffset() : data.highWatermark());
+    }
+
+    private record Broker(NodeAddress address, Isolation isolation) {}
+
+    private final class Port implements LongPolls.Port {
+        private final Broker broker;
+
+        Port(Broker broker) {
+            this.broker = broker;
+        }
+
+        @Override
+        public CompletableFuture<CallResult<FetchResponseData>> send(FetchRequestData request) {
+            Lane lane = LanePurpose.LONG_POLL.lane(broker.isolation().code());
+            return onThread(
+                    WireFetches.this.send(
+                            broker.address(), lane, request, "the broker at " + broker.address()));
+        }
+
+        @Override
+        public CompletableFuture<CallResult<Fetched>> fetchAlone(Poll poll) {
+            return onThread(fetchNow(poll, broker.isolation()));
+        }
+
+        @Override
+        public void linger(Runnable task) {
+            var _ = thread.schedule(1, task);
+        }
+
+        private <T> CompletableFuture<T> onThread(CompletableFuture<T> future) {
+            return future.thenApplyAsync(value -> value, thread);
+        }
+    }
+}

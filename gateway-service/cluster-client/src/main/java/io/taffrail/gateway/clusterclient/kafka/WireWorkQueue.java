@@ -1,0 +1,442 @@
+package io.taffrail.gateway.clusterclient.kafka;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.taffrail.gateway.clusterclient.CallResult;
+import io.taffrail.gateway.clusterclient.ClusterAdmin.Done;
+import io.taffrail.gateway.clusterclient.QueueLeaders;
+import io.taffrail.gateway.clusterclient.QueueSession;
+import io.taffrail.gateway.clusterclient.Receipt;
+import io.taffrail.gateway.clusterclient.WorkQueue;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.DeadLetterPermissions;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.QueueDefaults;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.ErrorCode;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.api.TopicCreation;
+import io.taffrail.protocol.records.DeadLetter;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueCommand.Item;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue accessed over the Kafka protocol. It checks the user's permissions as the share group
+ * APIs do.
+ */
+final class WireWorkQueue implements WorkQueue {
+
+    private final NodeRequests requests;
+    private final QueueLeaders leaders;
+    private final QueueWatches watches;
+    private final String topicName;
+    private final String group;
+    private final Access user;
+
+    /**
+     * @param requests sends requests as the gateway itself
+     */
+    WireWorkQueue(
+            NodeRequests requests,
+            QueueWatches watches,
+            String topicName,
+            String group,
+            Access user) {
+        this.requests = requests;
+        this.leaders = new WireQueueLeaders(requests);
+        this.watches = watches;
+        this.topicName = topicName;
+        this.group = group;
+        this.user = user;
+    }
+
+    boolean hasWorkerSessions() {
+        return requests.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.WORKER_SESSIONS;
+    }
+
+    CallResult<TopicImage> topic(Operation onGroup, Operation onTopic) {
+        MetadataImage image = requests.image();
+        if (image.clusterId().isEmpty()) {
+            return CallResult.failure(
+                    ErrorCode.NETWORK_EXCEPTION, "this gateway has no cluster metadata yet: retry");
+        }
+        if (!user.allows(onGroup, ResourceKind.GROUP, group)) {
+            return CallResult.failure(
+                    ErrorCode.GROUP_AUTHORIZATION_FAILED,
+                    "%s on group %s is required: add an ACL".formatted(onGroup, group));
+        }
+        if (!user.allows(onTopic, ResourceKind.TOPIC, topicName)) {
+            return CallResult.failure(
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                    "%s on topic %s is required: add an ACL".formatted(onTopic, topicName));
+        }
+        Rejection unsupported = QueueStateTopic.unsupported(image);
+        TopicImage topic = image.topic(topicName);
+        if (unsupported != null || group.isEmpty()) {
+            return CallResult.failure(
+                    Objects.requireNonNullElse(
+                            unsupported,
+                            new Rejection(
+                                    ErrorCode.INVALID_GROUP_ID,
+                                    "the group id is empty: specify a group")));
+        }
+        return topic == null
+                ? CallResult.failure(
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                        "topic " + topicName + " does not exist: create it first")
+                : CallResult.of(topic);
+    }
+
+    private CompletableFuture<List<QueueResult>> toAll(
+            TopicImage topic, Action action, long offset) {
+        return leaders.send(
+                QueueCommand.of(
+                        group,
+                        topic.id(),
+                        action,
+                        topic.partitions().stream()
+                                .map(each -> new Item(each.partition(), offset, 0))
+                                .toList()));
+    }
+
+    private <R extends ApiMessage, T> CompletableFuture<CallResult<T>> toCoordinator(
+            ApiMessage request, Class<R> type, Function<R, CallResult<T>> read) {
+        var coordinators = new CoordinatorCalls(requests);
+
+        return WireQueueLeaders.retried(
+                () ->
+                        ensureOffsetsTopic(coordinators)
+                                .thenCompose(_ -> coordinators.send(group, request, type, read)),
+                response -> response.fold(_ -> false, WireQueueLeaders::isTransient));
+    }
+
+    private CompletableFuture<?> ensureOffsetsTopic(CoordinatorCalls coordinators) {
+        return coordinators.hasOffsetsTopic()
+                ? completedFuture(null)
+                : new TopicCreation(requests.link())
+                        .create(List.of(CoordinatedTopics.CONSUMER_OFFSETS));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Done>> create() {
+        return register()
+                .thenCompose(registered ->
+                        registered
+                                .flatMap(_ -> topic(Operation.READ, Operation.READ))
+                                .thenRequest(this::createState));
+    }
+
+    private CompletableFuture<CallResult<Done>> createState(TopicImage topic) {
+        long metadataMs = hasWorkerSessions() ? requests.image().recovery().times().lastMs() : -1;
+        return toAll(topic, Action.CREATE, metadataMs)
+                .thenApply(results -> {
+                    Rejection error = QueueResult.firstError(results);
+                    return error == null ? CallResult.of(Done.DONE) : CallResult.failure(error);
+                });
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Boolean>> exists() {
+        return topic(Operation.READ, Operation.READ).thenRequest(this::exists);
+    }
+
+    private CompletableFuture<CallResult<Boolean>> exists(TopicImage topic) {
+        return leaders.send(
+                        QueueCommand.of(group, topic.id(), Action.DESCRIBE, List.of(Item.of(0))))
+                .thenApply(results -> {
+                    Rejection error = QueueResult.firstError(results);
+                    return error == null || error.reason() == ErrorCode.GROUP_ID_NOT_FOUND
+                            ? CallResult.of(error == null)
+                            : CallResult.failure(error);
+                });
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Boolean>> isGroupInUse() {
+        if (!new CoordinatorCalls(requests).hasOffsetsTopic()) {
+            return completedFuture(CallResult.of(false));
+        }
+        var allTopics =
+                new DescribeShareGroupOffsetsRequestGroup().setGroupId(group).setTopics(null);
+        return toCoordinator(
+                new DescribeShareGroupOffsetsRequestData().setGroups(List.of(allTopics)),
+                DescribeShareGroupOffsetsResponseData.class,
+                this::hasStarted);
+    }
+
+    private CallResult<Boolean> hasStarted(DescribeShareGroupOffsetsResponseData response) {
+        var described = response.groups().getFirst();
+        CallResult<Done> known =
+                ControllerCalls.done(
+                        described.errorCode(), described.errorMessage(), "group " + group);
+        for (var topic : described.topics()) {
+            for (var partition : topic.partitions()) {
+                if (partition.startOffset() >= 0) {
+                    return CallResult.of(true);
+                }
+                if (CallErrors.isError(partition.errorCode())) {
+                    known =
+                            CallErrors.of(
+                                    partition.errorCode(),
+                                    partition.errorMessage(),
+                                    "group " + group);
+                }
+            }
+        }
+        return known.map(_ -> false);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Done>> register() {
+        return topic(Operation.READ, Operation.READ).thenRequest(_ -> addToGroup());
+    }
+
+    /** A topic without partitions resets nothing, and only adds the topic to the group. */
+    private CompletableFuture<CallResult<Done>> addToGroup() {
+        var request = new AlterShareGroupOffsetsRequestData().setGroupId(group);
+        request.topics()
+                .add(
+                        new AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic()
+                                .setTopicName(topicName));
+        return toCoordinator(
+                request,
+                AlterShareGroupOffsetsResponseData.class,
+                response ->
+                        ControllerCalls.done(
+                                response.errorCode(), response.errorMessage(), "group " + group));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<Done>> delete() {
+        var request =
+                new DeleteShareGroupOffsetsRequestData()
+                        .setGroupId(group)
+                        .setTopics(
+                                List.of(
+                                        new DeleteShareGroupOffsetsRequestData
+                                                        .DeleteShareGroupOffsetsRequestTopic()
+                                                .setTopicName(topicName)));
+
+        return topic(Operation.DELETE, Operation.READ)
+                .thenRequest(topic ->
+                        hasDeadLetters(topic)
+                                .thenCompose(hasLetters ->
+                                        toCoordinator(
+                                                        request,
+                                                        DeleteShareGroupOffsetsResponseData.class,
+                                                        this::deletionResult)
+                                                .thenCompose(deleted ->
+                                                        hasLetters
+                                                                ? deleted.thenRequest(_ ->
+                                                                        skipDeadLetters()
+                                                                                .thenApply(_ ->
+                                                                                        deleted))
+                                                                : completedFuture(deleted))));
+    }
+
+    private CompletableFuture<Boolean> hasDeadLetters(TopicImage topic) {
+        return toAll(topic, Action.DESCRIBE, -1)
+                .thenApply(results ->
+                        results.stream()
+                                .map(QueueResult::counts)
+                                .anyMatch(counts ->
+                                        counts != null
+                                                && counts.deadLettered() + counts.deadLettering()
+                                                        > 0));
+    }
+
+    /**
+     * A later queue of this name has its own outcomes, so it must not redrive these letters. If
+     * this fails, it can run their records once more.
+     */
+    private CompletableFuture<?> skipDeadLetters() {
+        String own =
+                ShareConfigs.value(
+                        EffectiveConfigs.ofCluster(requests.image()),
+                        group,
+                        ShareConfigs.DEAD_LETTER_TOPIC);
+        return CompletableFuture.allOf(
+                Stream.of(own, defaultDeadLetterTopic())
+                        .distinct()
+                        .map(requests.image()::topic)
+                        .filter(Objects::nonNull)
+                        .map(topic -> letters(topic.name()).skipToEnd(topic))
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<?> skipToEnd(TopicImage topic) {
+        // The first reset fills the gaps between unfinished records, so that the lag reaches the
+        // end.
+        return create().thenCompose(_ -> reset(topic, QueueCounts::startOffset))
+                .thenCompose(_ -> reset(topic, counts -> counts.startOffset() + counts.lag()));
+    }
+
+    private CompletableFuture<?> reset(TopicImage topic, ToLongFunction<QueueCounts> offset) {
+        return toAll(topic, Action.DESCRIBE, -1)
+                .thenCompose(results -> {
+                    List<Item> items = new ArrayList<>();
+                    for (int partition = 0; partition < results.size(); partition++) {
+                        QueueCounts counts = results.get(partition).counts();
+                        if (counts != null) {
+                            items.add(new Item(partition, offset.applyAsLong(counts), 0));
+                        }
+                    }
+                    return leaders.send(QueueCommand.of(group, topic.id(), Action.RESET, items));
+                });
+    }
+
+    private CallResult<Done> deletionResult(DeleteShareGroupOffsetsResponseData response) {
+        if (response.responses().isEmpty()) {
+            return ControllerCalls.done(
+                    response.errorCode(), response.errorMessage(), "group " + group);
+        }
+        var topic = response.responses().getFirst();
+        return ControllerCalls.done(topic.errorCode(), topic.errorMessage(), "group " + group);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<List<QueueResult>>> counts() {
+        return topic(Operation.DESCRIBE, Operation.DESCRIBE)
+                .thenRequest(topic -> toAll(topic, Action.DESCRIBE, -1).thenApply(CallResult::of));
+    }
+
+    @Override
+    public QueueSession open(int limit, Supplier<CallResult<Done>> onMissing) {
+        return new WireQueueSession(requests, this, group, limit, onMissing);
+    }
+
+    @Override
+    public CompletableFuture<?> awaitRecords(long waitMs) {
+        return topic(Operation.READ, Operation.READ)
+                .<CompletableFuture<?>>fold(
+                        topic -> watches.awaitRecords(group, topic.id(), waitMs),
+                        CompletableFuture::completedFuture);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<List<QueueResult>>> settle(
+            List<String> receipts, Action action, long millis, @Nullable String reason) {
+        if (action.compareTo(Action.ACCEPT) < 0) {
+            throw new IllegalArgumentException(action + " does not settle a record");
+        }
+
+        return topic(Operation.READ, Operation.READ)
+                .thenRequest(topic ->
+                        settle(
+                                topic,
+                                receipts,
+                                new QueueCommand(
+                                        group, topic.id(), action, millis, reason, List.of())));
+    }
+
+    private CompletableFuture<CallResult<List<QueueResult>>> settle(
+            TopicImage topic, List<String> receipts, QueueCommand command) {
+        Rejection rejection = command.rejection();
+        if (rejection != null) {
+            return completedFuture(CallResult.failure(rejection));
+        }
+        List<Optional<Item>> items = receipts.stream().map(text -> item(topic, text)).toList();
+        var invalid =
+                QueueResult.failed(
+                        ErrorCode.INVALID_REQUEST,
+                        "the receipt is damaged, or is not for group %s on the current topic %s: send it as it was received"
+                                .formatted(group, topicName));
+        return leaders.send(command.with(items.stream().flatMap(Optional::stream).toList()))
+                .thenApply(results -> {
+                    Iterator<QueueResult> next = results.iterator();
+                    return CallResult.of(
+                            items.stream()
+                                    .map(each -> each.isPresent() ? next.next() : invalid)
+                                    .toList());
+                });
+    }
+
+    /** The record that a receipt identifies, if the receipt is for this queue. */
+    private Optional<Item> item(TopicImage topic, String receipt) {
+        return Optional.ofNullable(Receipt.decode(receipt, group))
+                .filter(each -> each.topicId().equals(topic.id()))
+                .filter(each -> topic.partition(each.partition()) != null)
+                .map(each -> new Item(each.partition(), each.offset(), each.token()));
+    }
+
+    @Override
+    public CallResult<Redriven> redrive(int lettersMax, Predicate<DeadLetter> isSelected) {
+        return topic(Operation.READ, Operation.READ)
+                .flatMap(topic -> redrive(topic, lettersMax, isSelected));
+    }
+
+    private CallResult<Redriven> redrive(
+            TopicImage topic, int lettersMax, Predicate<DeadLetter> isSelected) {
+        var configs = EffectiveConfigs.ofCluster(requests.image());
+        String name = ShareConfigs.value(configs, group, ShareConfigs.DEAD_LETTER_TOPIC);
+        if (name.isEmpty()) {
+            return CallResult.failure(
+                    ErrorCode.INVALID_REQUEST,
+                    "group %s has no dead-letter topic: set %s"
+                            .formatted(group, ShareConfigs.DEAD_LETTER_TOPIC));
+        }
+        if (!DeadLetterPermissions.isShared(requests.image(), name)
+                && !user.allows(Operation.READ, ResourceKind.TOPIC, name)) {
+            return CallResult.failure(
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                    "READ on the dead-letter topic of group %s is required: add an ACL"
+                            .formatted(group));
+        }
+        CallResult<Redriven> result =
+                new Redrive(leaders, group, topic, letters(name), isSelected).run(lettersMax);
+        // The queue may have had dead letters before it got its own topic for them.
+        String shared = defaultDeadLetterTopic();
+        return name.equals(shared) || requests.image().topic(shared) == null
+                ? result
+                : result.map(first ->
+                        new Redrive(leaders, group, topic, letters(shared), isSelected)
+                                .after(first, lettersMax));
+    }
+
+    private String defaultDeadLetterTopic() {
+        return Webhook.Id.isGroup(group)
+                ? QueueDefaults.webhookDeadLetterTopic(requests.image())
+                : QueueDefaults.deadLetterTopic(requests.image());
+    }
+
+    /** This queue's progress in redriving from a dead-letter topic. */
+    private WireWorkQueue letters(String deadLetterTopic) {
+        return new WireWorkQueue(
+                requests,
+                watches,
+                deadLetterTopic,
+                DeadLetter.redriveGroup(topicName, group),
+                Access.unrestricted(user.caller()));
+    }
+}

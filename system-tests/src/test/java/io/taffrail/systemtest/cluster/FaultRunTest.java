@@ -1,0 +1,153 @@
+package io.taffrail.systemtest.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.taffrail.bench.faults.FaultRunner;
+import io.taffrail.systemtest.Program;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code bench/faults} with its whole workload. {@code -Dseed=} selects other rounds. */
+@Tag("system")
+@Tag("alone")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "The fault runner needs setsid and /proc")
+public class FaultRunTest {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @Test
+    void everyFeatureKeepsItsGuaranteesThroughAShortMixOfFaults() {
+        run(
+                10,
+                1,
+                "--tls on --rate 10 --seconds 1 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");
+    }
+
+    @Test
+    void aClusterThatIsLeftAloneStaysUpForWeeks() {
+        assumeLifeCanRun();
+        run(15, 1, "--life 4 --rate 10 --mix power-loss-both --quiet elections");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"joined", "separate"})
+    @Tag("swarm")
+    void aClusterThatIsLeftAloneStaysUpForAYear(String layout) {
+        assumeLifeCanRun();
+        run(90, System.currentTimeMillis(), "--life 40 --rate 10 --layout " + layout);
+    }
+
+    /** Without root, the runner skips the faults of disks and addresses. */
+    private static void assumeLifeCanRun() {
+        assumeTrue(
+                Program.shell("command -v faketime").exitCode() == 0, "Missing program faketime");
+        assumeTrue(
+                Program.shell("\"${PYTHON:-python3}\" -c 'import confluent_kafka'").exitCode() == 0,
+                "Missing program Python with confluent-kafka");
+    }
+
+    @Test
+    @Tag("swarm")
+    void everyFeatureKeepsItsGuaranteesThroughALongMixOfFaults() {
+        run(60, System.currentTimeMillis(), "--tls on --runs 2 --mix features");
+    }
+
+    @Test
+    @Tag("swarm")
+    void transactionalProgramsSurviveTwentyPausesAndIsolationsOfGateways() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "Network faults need root");
+        run(
+                30,
+                1,
+                "--workload librdkafka --rate 10 --seconds 1 --runs 5 --mix pause-coordinators,isolate-coordinators");
+    }
+
+    @Test
+    @Tag("swarm")
+    void theOverviewAgreesWithRealWritesAndReads() {
+        run(15, 1, "--workload log --rate 10 --seconds 1 --mix diagnoses");
+    }
+
+    @Test
+    @Tag("swarm")
+    void healthyGatewaysKeepSlowReadersConnected() {
+        run(15, 1, "--tls on --seconds 180 --mix add-partition,purge");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ext4", "xfs", "btrfs"})
+    @Tag("swarm")
+    void theClusterRecoversFromFullDisks(String fileSystem) {
+        assumeTrue(
+                "root".equals(System.getProperty("user.name"))
+                        && Files.exists(Path.of("/dev/loop-control")),
+                "Mounting a file system needs root and loop devices");
+        assumeTrue(
+                Program.shell("command -v mkfs." + fileSystem).exitCode() == 0,
+                "Missing program mkfs." + fileSystem);
+
+        run(
+                30,
+                System.currentTimeMillis(),
+                "--mix fill-disks,fill-disks-retention,fill-disks-external --file-system "
+                        + fileSystem);
+    }
+
+    private void run(int minutesMax, long defaultSeed, String options) {
+        run(directory, List.of(), minutesMax, defaultSeed, options);
+    }
+
+    /**
+     * @param variables each as NAME=VALUE
+     */
+    public static void run(
+            Path directory,
+            List<String> variables,
+            int minutesMax,
+            long defaultSeed,
+            String options) {
+        // On the SIGTERM of `timeout`, the runner stops its nodes and unmounts their disks.
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "timeout",
+                                minutesMax + "m",
+                                "env",
+                                "TAFFRAIL_JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Xmx1g",
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-Dlogback.configurationFile=logback-faults.xml",
+                                "-Dclients.log=" + directory.resolve("clients.log"),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                FaultRunner.class.getName(),
+                                "--home",
+                                "..",
+                                "--data",
+                                directory.toString(),
+                                "--seed",
+                                Long.getLong("seed", defaultSeed).toString()));
+        command.addAll(command.indexOf("env") + 1, variables);
+        command.addAll(List.of(options.split(" ")));
+
+        Program run = Program.runWithin((minutesMax + 1) * 60, command.toArray(String[]::new));
+
+        System.out.println(run.output());
+        assertThat(run.exitCode()).as("%s", run.output()).isZero();
+        assertThat(run.output()).contains(": clean, ");
+    }
+}

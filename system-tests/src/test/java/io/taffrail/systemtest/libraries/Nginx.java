@@ -1,0 +1,74 @@
+package io.taffrail.systemtest.libraries;
+
+import static org.awaitility.Awaitility.await;
+
+import io.taffrail.systemtest.FreePorts;
+import io.taffrail.systemtest.Installed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** nginx with the configuration from the manual. */
+public record Nginx(Process process, String url, Path log) implements AutoCloseable {
+
+    /** In front of one gateway, without TLS. */
+    public static Nginx start(Path directory, int gatewayPort) throws IOException {
+        int port = FreePorts.next();
+        String server = manual(gatewayPort).replace("listen 80;", "listen 127.0.0.1:" + port + ";");
+        return start(directory, server, "http://127.0.0.1:" + port);
+    }
+
+    /** Terminates TLS, and offers HTTP/2. */
+    static Nginx start(Path directory, int gatewayPort, ServerCertificate tls) throws IOException {
+        int port = FreePorts.next();
+        String listen =
+                "listen 127.0.0.1:%d ssl http2; ssl_certificate %s; ssl_certificate_key %s;"
+                        .formatted(port, tls.certificate(), tls.key());
+        return start(
+                directory,
+                manual(gatewayPort).replace("listen 80;", listen),
+                "https://127.0.0.1:" + port);
+    }
+
+    private static String manual(int gatewayPort) throws IOException {
+        return Files.readString(Path.of("../docs/guides/reverse-proxy.md"))
+                .split("```(nginx)?")[1]
+                .replace(":8080", ":" + gatewayPort);
+    }
+
+    private static Nginx start(Path directory, String server, String origin) throws IOException {
+        String program = Installed.nginx();
+        var config =
+                new StringBuilder(
+                        "daemon off; master_process off; pid pid; events {} http { access_log off;\n");
+        for (String kind : List.of("client_body", "fastcgi", "proxy", "scgi", "uwsgi")) {
+            config.append(kind).append("_temp_path ").append(kind).append(";\n");
+        }
+        Files.createDirectories(directory);
+        Files.writeString(directory.resolve("nginx.conf"), config.append(server).append("}"));
+        Path log = directory.resolve("nginx.log");
+        Process process =
+                new ProcessBuilder(
+                                program,
+                                "-p",
+                                directory.toString(),
+                                "-c",
+                                "nginx.conf",
+                                "-g",
+                                "error_log stderr;")
+                        .redirectError(log.toFile())
+                        .start();
+        // nginx writes its process id after it has opened its port.
+        await().until(() -> Files.exists(directory.resolve("pid")) || !process.isAlive());
+        if (!process.isAlive()) {
+            throw new AssertionError("nginx did not start: " + Files.readString(log));
+        }
+        return new Nginx(process, origin + "/kafka", log);
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}
