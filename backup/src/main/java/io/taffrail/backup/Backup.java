@@ -121,14 +121,16 @@ public final class Backup {
      * After {@link #create}, deletes the backups that are not kept, if it has listed the target.
      */
     public Deletion.Result expire() {
-        return isListing ? deleteExpired() : Deletion.Result.NONE;
+        return isListing ? deleteExpired(false) : Deletion.Result.NONE;
     }
 
-    private Deletion.Result deleteExpired() {
+    private Deletion.Result deleteExpired(boolean needsRoom) {
         Keep keep = options.keep();
-        return keep == null
-                ? Deletion.Result.NONE
-                : new Deletion(repository, run).expire(incomplete(List.of()), keep);
+        if (keep == null) {
+            return Deletion.Result.NONE;
+        }
+        Set<String> inUse = InterruptedRestore.backupsInUse(router.metadata().image());
+        return new Deletion(repository, run).expire(incomplete(List.of()), keep, inUse, needsRoom);
     }
 
     /** Runs an attempt. If no backup has ever worked, its failure makes backups overdue. */
@@ -193,7 +195,7 @@ public final class Backup {
         } catch (BackupException e) {
             Deletion.Result deleted = Deletion.Result.NONE;
             try {
-                deleted = repository.hasFailedWrite() ? deleteExpired() : deleted;
+                deleted = repository.hasFailedWrite() ? deleteExpired(true) : deleted;
             } catch (BackupException unavailable) {
                 e.addSuppressed(unavailable);
             }

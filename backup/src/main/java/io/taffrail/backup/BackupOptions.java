@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * What to back up.
  *
  * @param isFull whether to upload everything again, instead of continuing an earlier backup
- * @param positionTopics the patterns of the topics in which applications store positions, or null
- *     if any compacted topic may be one
+ * @param positionTopics the patterns of the topics that are read before the compacted ones, or null
+ *     if any compacted topic may hold positions in another
  * @param keep null if no backup expires
  */
 public record BackupOptions(

@@ -64,7 +64,12 @@ final class Copies {
                             partition,
                             run.limits(),
                             earlier,
-                            copy -> onCopied(partition, copy));
+                            // No backup can continue within a compacted log, so a part of it would
+                            // only take space.
+                            copy ->
+                                    onCopied(
+                                            partition,
+                                            earlier.compactedMs() == 0 ? copy : copyOf(partition)));
             scan = new Scan(new LogScan(logs, run, partition, earlier, writer), writer);
             scans.put(partition, scan);
         }
@@ -76,15 +81,8 @@ final class Copies {
     /** A log that was compacted since its last copy is copied again. */
     private Partition withoutErasedValues(PartitionRef partition, boolean isCompacted) {
         Partition earlier = copyOf(partition);
-        if (!isCompacted) {
-            return earlier;
-        }
-        // A broker reports only the logs that it has opened, which a fetch does.
-        logs.fetch(partition, 0, -1, 0);
-        long compactedMs = logs.compactedMs(partition);
-        return compactedMs == 0 || compactedMs == earlier.compactedMs()
-                ? earlier
-                : Partition.empty(compactedMs);
+        long compactedMs = isCompacted ? logs.compactedMs(partition) : 0;
+        return compactedMs == earlier.compactedMs() ? earlier : Partition.empty(compactedMs);
     }
 
     /** An upper limit of the records that the copies of these partitions lack. */

@@ -94,8 +94,8 @@ final class CutReader {
         if (StateTopics.contains(topic)) {
             return Kind.INTERNAL;
         }
-        if (named != null) {
-            return Selection.matches(named, topic) ? Kind.NAMED : Kind.OTHER;
+        if (named != null && Selection.matches(named, topic)) {
+            return Kind.NAMED;
         }
         return isCompacted(image, topic) ? Kind.COMPACTED : Kind.OTHER;
     }
@@ -126,12 +126,14 @@ final class CutReader {
                                             || !Objects.equals(after.get(each), before.get(each)))
                             .map(PartitionRef::topic)
                             .collect(Collectors.toCollection(TreeSet::new));
-            boolean isOneMoment = open.isEmpty() && busy.size() <= 1;
-            if (isOneMoment || run.stopwatchMs() >= untilMs) {
+            // With a list, the operator has stated that they do not refer to each other.
+            boolean isSafe =
+                    options.positionTopics() != null || (open.isEmpty() && busy.size() <= 1);
+            if (isSafe || run.stopwatchMs() >= untilMs) {
                 // A search takes time in which records can be purged, so it fails only once.
-                searchMs = isOneMoment ? searchMs : 0;
+                searchMs = isSafe ? searchMs : 0;
                 ends.putAll(read);
-                return isOneMoment ? Set.of() : busy;
+                return isSafe ? Set.of() : busy;
             }
             run.sleep(PAUSE_MS);
         }

@@ -56,8 +56,10 @@ public final class Deletion {
      * cluster go once they are abandoned.
      *
      * @param current the backup that is running or has just ended
+     * @param inUse the backups that restores need
+     * @param needsRoom whether earlier attempts of the series go at once
      */
-    public Result expire(Manifest current, Keep keep) {
+    public Result expire(Manifest current, Keep keep, Set<String> inUse, boolean needsRoom) {
         List<String> expired = new ArrayList<>();
         int newer = 0;
         for (var each : repository.index().headMap(current.id(), true).reversed().entrySet()) {
@@ -73,8 +75,11 @@ public final class Deletion {
                             ? manifest.isOfSameSeries(current)
                                     && newer++ >= keep.count()
                                     && current.startedMs() - manifest.startedMs() > keep.ageMs()
-                            : current.startedMs() - manifest.writtenMs() > ABANDONED_MS;
-            if (isExpired) {
+                            : current.startedMs() - manifest.writtenMs() > ABANDONED_MS
+                                    || (needsRoom
+                                            && manifest.isOfSameSeries(current)
+                                            && !manifest.id().equals(current.id()));
+            if (isExpired && !inUse.contains(entry.id())) {
                 expired.add(entry.id());
             }
         }

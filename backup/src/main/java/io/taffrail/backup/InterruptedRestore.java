@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The unfinished topics that a command would continue. Pure. */
 record InterruptedRestore(MetadataImage image, Map<String, RestoreMark> topics) {
@@ -33,6 +35,15 @@ record InterruptedRestore(MetadataImage image, Map<String, RestoreMark> topics) 
             }
         }
         return new InterruptedRestore(image, topics);
+    }
+
+    /** The backups of all unfinished topics, whose restores may also be running. */
+    static Set<String> backupsInUse(MetadataImage image) {
+        return image.topics().stream()
+                .filter(topic -> Selection.isRestoring(image, topic))
+                .flatMap(topic -> Stream.ofNullable(RestoreMark.read(image, topic.name())))
+                .map(RestoreMark::backupId)
+                .collect(Collectors.toSet());
     }
 
     static boolean isOfWholeCluster(MetadataImage image, String topic) {

@@ -58,7 +58,7 @@ public record Manifest(
      * @param lastEpoch the leader epoch of the batch before the end offset, or -1
      * @param checkedOffset the end of the log on which the copy depends, or 0 if it is unknown
      * @param lastCrc the checksum of the batch before that offset
-     * @param compactedMs the last compaction of the log before the copy began, or 0
+     * @param compactedMs identifies the last compaction of the log before the copy began, or 0
      * @param indexes they list the older ranges
      * @param ranges the newest ranges; not empty if there are indexes
      */

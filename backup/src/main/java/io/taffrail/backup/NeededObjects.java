@@ -5,6 +5,7 @@ import io.taffrail.backup.Repository.Entry;
 import io.taffrail.backup.Repository.Kind;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,11 @@ final class NeededObjects {
     /** The prefixes of the backups that may still be uploading. */
     private final Set<String> running = new HashSet<>();
 
-    /** The offset from which the ranges of each index have been added. */
-    private final Map<String, Long> indexesRead = new ConcurrentHashMap<>();
+    /**
+     * For the last manifest of each series: the offset from which the ranges of its indexes have
+     * been added. Its successor shares most of them.
+     */
+    private final Map<List<String>, Map<String, Long>> indexesRead = new HashMap<>();
 
     /**
      * @param ignored backups that count as deleted
@@ -85,29 +89,36 @@ final class NeededObjects {
         manifest.partitions()
                 .flatMap(each -> each.ranges().stream())
                 .forEach(range -> objects.add(range.object()));
+        List<String> series = List.of(manifest.clusterId(), manifest.selection());
+        Map<String, Long> before = indexesRead.getOrDefault(series, Map.of());
+        Map<String, Long> added = new ConcurrentHashMap<>();
         run.forEach(
                 manifest.partitions().filter(each -> !each.indexes().isEmpty()).toList(),
-                partition ->
-                        partition
-                                .indexes()
-                                .forEach(index ->
-                                        addIndex(id, kind, index, partition.startOffset())));
+                partition -> {
+                    long startOffset = partition.startOffset();
+                    for (Index index : partition.indexes()) {
+                        if (before.getOrDefault(index.object(), Long.MAX_VALUE) <= startOffset
+                                || addIndex(id, kind, index, startOffset)) {
+                            added.put(index.object(), startOffset);
+                        }
+                    }
+                });
+        indexesRead.put(series, added);
     }
 
-    private void addIndex(String id, Kind kind, Index index, long startOffset) {
-        if (indexesRead.getOrDefault(index.object(), Long.MAX_VALUE) <= startOffset) {
-            return;
-        }
+    /** Returns whether it has added the index's ranges. */
+    private boolean addIndex(String id, Kind kind, Index index, long startOffset) {
         objects.add(index.object());
         try {
             indexes.read(index, startOffset).forEach(range -> objects.add(range.object()));
-            indexesRead.put(index.object(), startOffset);
+            return true;
         } catch (Indexes.Damaged e) {
             // A backup that was not protected in time, or has been deleted, does not use the index.
             if (kind == Kind.COMPLETE
                     && repository.index().getOrDefault(id, Set.of()).contains(kind)) {
                 throw unreadable(String.valueOf(e.getMessage()), id);
             }
+            return false;
         }
     }
 

@@ -16,6 +16,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
@@ -63,7 +64,8 @@ class ManyObjectsTest {
         repository.write(next, Kind.COMPLETE);
         List<String> missing =
                 new Inspection(repository, run).missingObjects(next.topics()).lines();
-        Deletion.Result result = new Deletion(repository, run).expire(next, Keep.newest(1));
+        Deletion.Result result =
+                new Deletion(repository, run).expire(next, Keep.newest(1), Set.of(), false);
 
         assertThat(inherited.getFirst()).isEqualTo(Partition.EMPTY);
         assertThat(inherited.subList(1, PARTITIONS)).isEqualTo(partitions.subList(1, PARTITIONS));

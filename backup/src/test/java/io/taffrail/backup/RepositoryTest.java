@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,7 +112,8 @@ class RepositoryTest {
         Files.writeString(root.resolve("data/notes.txt"), "mine");
 
         Deletion.Result deleted =
-                new Deletion(repository, run).expire(newest, Keep.forMs(7 * DAY_MS));
+                new Deletion(repository, run)
+                        .expire(newest, Keep.forMs(7 * DAY_MS), Set.of(), false);
 
         assertThat(deleted.backups()).containsExactly(OLD, "20260101T000000Z-0000aa");
         assertThat(repository.sizes(Repository.DATA).keySet())
@@ -130,7 +132,10 @@ class RepositoryTest {
         selection = "";
         Manifest newest = write(NEW, "a", 3, Kind.COMPLETE);
 
-        assertThat(new Deletion(repository, run).expire(newest, Keep.newest(2)).backups())
+        assertThat(
+                        new Deletion(repository, run)
+                                .expire(newest, Keep.newest(2), Set.of(), false)
+                                .backups())
                 .containsExactly(OLD);
         assertThatThrownBy(() -> repository.findToRestore(null))
                 .hasMessageContaining("selections of topics");
@@ -141,9 +146,14 @@ class RepositoryTest {
         write(OLD, "a", 0, Kind.COMPLETE);
         write("20260102T000000Z-000001", "a", 1, Kind.COMPLETE);
         Manifest running = write(NEW, "a", 30 * DAY_MS, Kind.STARTED);
+        String failed = "20260131T000000Z-000001";
+        write(failed, "a", 30 * DAY_MS - 1, Kind.STARTED);
 
-        assertThat(new Deletion(repository, run).expire(running, Keep.forMs(1)).backups())
-                .containsExactly(OLD);
+        assertThat(
+                        new Deletion(repository, run)
+                                .expire(running, Keep.forMs(1), Set.of(), true)
+                                .backups())
+                .containsExactly(OLD, failed);
     }
 
     @Test

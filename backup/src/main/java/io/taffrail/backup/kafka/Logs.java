@@ -145,21 +145,29 @@ public final class Logs implements LogSource {
         return offset;
     }
 
-    /** When the leader last compacted the log, or 0 if it never has or does not know. */
+    /**
+     * When the leader last compacted the log, or 0 if it has no compacted batches. A leader that
+     * has only copied such batches does not know, so its epoch stands in, as a negative number.
+     */
     public long compactedMs(PartitionRef partition) {
+        // A broker reports only the logs that it has opened, which a fetch does.
+        fetch(partition, 0, -1, 0);
         var request = new BrokerCompactionRequest(partition.topic());
         return router.atLeader(
                 "describe the compaction of",
                 partition,
-                (leader, _, _) ->
+                (leader, epoch, _) ->
                         router
                                 .send(leader, request, 0, BrokerCompactionResponse.class)
                                 .compaction()
                                 .logs()
                                 .stream()
-                                .filter(log -> log.partition() == partition.number())
-                                .mapToLong(log -> Math.max(0, log.compactedMs()))
-                                .max()
+                                .filter(log ->
+                                        log.partition() == partition.number()
+                                                && log.cleanOffset() > 0)
+                                .mapToLong(log ->
+                                        log.compactedMs() > 0 ? log.compactedMs() : -1L - epoch)
+                                .findFirst()
                                 .orElse(0));
     }
 

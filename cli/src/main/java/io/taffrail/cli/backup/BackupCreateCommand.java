@@ -83,7 +83,7 @@ final class BackupCreateCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "PATTERN",
             description =
-                    "The topics in which applications store their positions, such as connect-offsets, or '' for none (default: all compacted topics).")
+                    "The topics that hold positions in compacted topics, such as connect-offsets, or '' for none. They are read first.")
     private @Nullable List<String> positionTopics;
 
     @Option(

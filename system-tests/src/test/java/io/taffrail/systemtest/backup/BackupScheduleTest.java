@@ -21,6 +21,7 @@ import io.taffrail.backup.store.DirectoryStore;
 import io.taffrail.backup.store.ObjectStore;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Sleeper;
+import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.UpOptions;
 import io.taffrail.systemtest.Program;
@@ -38,6 +39,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -45,6 +47,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -178,6 +182,43 @@ class BackupScheduleTest {
     }
 
     @Test
+    void withAListOfPositionTopicsACompactedTopicStillPrecedesTheOthers() {
+        succeed("topic create state-output -p 1");
+        succeed("topic create state-store -p 1 -c cleanup.policy=compact");
+        List<String> asked = new ArrayList<>();
+        var watched =
+                new Connections() {
+                    @Override
+                    public List<NodeAddress> bootstrapServers() {
+                        return connections.bootstrapServers();
+                    }
+
+                    @Override
+                    public ApiMessage send(NodeAddress to, ApiMessage request, short version)
+                            throws IOException {
+                        if (request instanceof ListOffsetsRequestData offsets
+                                && offsets.topics().getFirst().partitions().getFirst().timestamp()
+                                        == -1) {
+                            asked.add(
+                                    offsets.topics().stream()
+                                            .map(each -> each.name())
+                                            .collect(Collectors.joining(",")));
+                        }
+                        return connections.send(to, request, version);
+                    }
+                };
+        Run run = Run.inRealTime(Limits.of(1, 60_000, 0));
+        var options =
+                new BackupOptions(
+                        false, new Selection(List.of("state-*"), List.of()), List.of(), null);
+
+        new Backup(watched, new Repository(new Watched(), run), Secrets.WITHOUT_KEY, options, run)
+                .create(_ -> {});
+
+        assertThat(asked).containsSubsequence("state-store", "state-output");
+    }
+
+    @Test
     void topicsAreSelectedByPattern() {
         succeed("topic create shop.orders shop.scratch shopping -p 1");
 
@@ -207,7 +248,7 @@ class BackupScheduleTest {
 
     @Test
     void aRepeatedRestoreContinuesWithItsBackupAndOptions() throws Exception {
-        succeed("topic create orders -p 1");
+        succeed("topic create orders other -p 1");
         produce("orders", null, "first", null);
         try (Admin admin = Admin.create(client())) {
             admin.alterConsumerGroupOffsets(
@@ -216,9 +257,9 @@ class BackupScheduleTest {
                     .all()
                     .get();
             var store = new Watched();
-            String id = create(store, "orders", -1).id();
+            String id = create(store, "orders,other", -1).id();
             produce("orders", null, "second", null);
-            succeed("backup create TARGET --topic orders");
+            succeed("backup create TARGET --topic orders,other");
             succeed("topic delete orders --yes");
             store.isUnreadable = true;
             Run run = Run.inRealTime(Limits.of(1, 1_000, 0));
@@ -230,6 +271,7 @@ class BackupScheduleTest {
                             new RestoreOptions("orders", null, Set.of(), 1, false, -1));
             assertThatThrownBy(() -> restore.apply(plan)).hasMessageContaining("missing");
 
+            succeed("backup create TARGET --topic orders,other --keep 1");
             assertThat(run("restore TARGET --topic orders -r 2").output())
                     .contains("has the replication factor 1, not 2");
             assertThat(run("restore TARGET").output())
@@ -279,7 +321,10 @@ class BackupScheduleTest {
                         new Limits(1, 64, 4, 5, 2_000, 60_000, 30_000, 0));
         var options =
                 new BackupOptions(
-                        false, new Selection(List.of(topic), List.of()), null, Keep.newest(1));
+                        false,
+                        new Selection(List.of(topic.split(",")), List.of()),
+                        null,
+                        Keep.newest(1));
         return new Backup(
                 connections, new Repository(store, run), Secrets.WITHOUT_KEY, options, run);
     }
