@@ -1,6 +1,7 @@
 package io.taffrail.standalone;
 
 import io.taffrail.certificate.NodeCertificate;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -82,6 +84,9 @@ final class JoinClient {
             int kafkaPort,
             Map<String, String> settings,
             boolean validateOnly) {
+        // Earlier gateways reject an unknown field, but ignore an unknown setting.
+        Map<String, String> declared = new TreeMap<>(settings);
+        declared.put(RulesLevels.FEATURE, Short.toString(RulesLevels.SUPPORTED.max()));
         return send(
                 "POST",
                 CLUSTER + "/members",
@@ -95,7 +100,7 @@ final class JoinClient {
                                         "kafka_port",
                                         kafkaPort,
                                         "settings",
-                                        settings,
+                                        declared,
                                         "validate_only",
                                         validateOnly)));
     }

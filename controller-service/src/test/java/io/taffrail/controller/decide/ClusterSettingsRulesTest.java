@@ -203,10 +203,19 @@ class ClusterSettingsRulesTest {
 
     @Test
     void anEarlierReleaseJoinsOnlyAtALevelThatItSupports() {
-        assertThat(ClusterSettings.joinRejection(given.image, null).orElseThrow())
+        String highest = Short.toString(RulesLevels.SUPPORTED.max());
+        assertThat(
+                        ClusterSettings.joinLevelRejection(
+                                given.image, Map.of(RulesLevels.FEATURE, highest)))
+                .isEmpty();
+        assertThat(ClusterSettings.joinLevelRejection(given.image, Map.of()).orElseThrow())
+                .contains("up to level 7", "at level " + highest);
+        given.when(level(7));
+        assertThat(ClusterSettings.joinLevelRejection(given.image, Map.of())).isEmpty();
+        assertThat(ClusterSettings.joinLevelRejection(given.image, null).orElseThrow())
                 .contains("Upgrade it");
         given.when(level(6));
-        assertThat(ClusterSettings.joinRejection(given.image, null)).isEmpty();
+        assertThat(ClusterSettings.joinLevelRejection(given.image, null)).isEmpty();
     }
 
     @Test

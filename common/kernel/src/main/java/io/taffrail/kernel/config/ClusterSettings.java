@@ -237,22 +237,27 @@ public final class ClusterSettings {
     }
 
     /**
-     * Why a node must not join, with both values and the remedy.
+     * Why a node is too old to join. Its controller would become a voter, and then stop on the
+     * metadata.
      *
-     * @param properties null from a release that supports no level above 6
+     * @param properties they have the node's highest level, except from a release that supports
+     *     level 7. Null from an earlier one
      */
-    public static Optional<String> joinRejection(
+    public static Optional<String> joinLevelRejection(
             MetadataImage image, @Nullable Map<String, String> properties) {
-        if (properties == null) {
-            // Its controller could become a voter, and would then stop on the metadata.
-            return areSupported(image)
-                    ? Optional.of(
-                            "The new node does not support %s level %d. Upgrade it to the cluster's version."
-                                    .formatted(
-                                            RulesLevels.FEATURE,
-                                            image.featureLevel(RulesLevels.FEATURE)))
-                    : Optional.empty();
-        }
+        String highest =
+                properties == null ? "6" : properties.getOrDefault(RulesLevels.FEATURE, "7");
+        short level = image.featureLevel(RulesLevels.FEATURE);
+        return highest.matches("\\d{1,4}") && Integer.parseInt(highest) >= level
+                ? Optional.empty()
+                : Optional.of(
+                        "The new node supports %s up to level %s, but the cluster is at level %d. Upgrade it to the cluster's version."
+                                .formatted(RulesLevels.FEATURE, highest, level));
+    }
+
+    /** Why a node must not join with these settings, with both values and the remedy. */
+    public static Optional<String> joinRejection(
+            MetadataImage image, Map<String, String> properties) {
         List<BrokerOverride> overrides = overrides(image);
         if (!overrides.isEmpty()) {
             return Optional.of(

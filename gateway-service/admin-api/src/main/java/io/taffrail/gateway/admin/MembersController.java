@@ -210,7 +210,10 @@ public final class MembersController {
             throw Cluster.invalid(
                     "This node has security settings but no node secret, so other nodes cannot authenticate. Set taffrail.security.node-secret-file to the same secret on all nodes, or use `taffrail secure`.");
         }
-        ClusterSettings.joinRejection(image, settings)
+        ClusterSettings.joinLevelRejection(image, settings)
+                .or(() ->
+                        Optional.ofNullable(settings)
+                                .flatMap(each -> ClusterSettings.joinRejection(image, each)))
                 .ifPresent(why -> {
                     throw Cluster.invalid(why);
                 });
