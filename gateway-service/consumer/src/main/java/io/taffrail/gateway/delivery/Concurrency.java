@@ -48,12 +48,18 @@ final class Concurrency {
         }
     }
 
-    /** Requests that fail together halve the limit once. A single probe does not test it. */
-    void onOverload(Request request, Attempt attempt) {
+    /**
+     * Requests that fail together halve the limit once. A single probe does not test it.
+     *
+     * @param wasOvertaken whether a later request was delivered, so this one was not in a queue
+     */
+    void onOverload(Request request, Attempt attempt, boolean wasOvertaken) {
         if (request.limit() > 1) {
             limit = Math.min(limit, request.limit() / 2);
         }
         if (attempt.outcome() == AttemptOutcome.OVERLOADED
+                && !wasOvertaken
+                && request.inFlight() > 1
                 && attempt.status() == null
                 && attempt.durationNs() > durationNsMax) {
             // A receiver that works in parallel has occasional timeouts too.

@@ -82,6 +82,7 @@ public final class DeliveryPolicy {
     private @Nullable Long processedMs;
     private double retriesEndMs = Double.NEGATIVE_INFINITY;
     private long heldUntilMs = Long.MIN_VALUE;
+    private long throttledMs = Long.MIN_VALUE;
     private @Nullable Outage outage;
 
     DeliveryPolicy(int concurrencyMax, long timeoutMs) {
@@ -157,14 +158,15 @@ public final class DeliveryPolicy {
             }
             case INVALID_RECORD -> rejectAsBad(request, attempt, retries, nowMs);
             case UNAVAILABLE -> {
-                concurrency.onOverload(request, attempt);
+                throttledMs = nowMs;
+                concurrency.onOverload(request, attempt, request.sequence < latestSuccess);
                 pause(request, kind, nowMs);
                 yield attempt.outcome() == AttemptOutcome.UNREACHABLE
                         ? Settlement.RETURN
                         : new Settlement(Action.RETURN, postponementMs(retries, nowMs));
             }
             case NO_RESPONSE -> {
-                concurrency.onOverload(request, attempt);
+                concurrency.onOverload(request, attempt, request.sequence < latestSuccess);
                 Long previous = failures.get(request.record);
                 boolean counts = previous != null && previous < latestSuccess;
                 yield finishUnclear(request, attempt, counts, retries, nowMs);
@@ -234,7 +236,7 @@ public final class DeliveryPolicy {
             return Settlement.REJECT;
         }
         double tookMs =
-                request.isProbe && processedMs != null
+                request.isProbe && processedMs != null && throttledMs >= processedMs
                         ? Math.min(RATE_INTERVAL_MS_MAX, nowMs - processedMs)
                         : attempt.durationNs() / 1e6 / request.limit;
         retriesEndMs = Math.max(retriesEndMs, (double) nowMs) + RETRY_SPACING * tookMs;

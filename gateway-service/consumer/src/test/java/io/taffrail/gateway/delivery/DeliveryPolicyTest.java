@@ -465,6 +465,21 @@ class DeliveryPolicyTest {
     }
 
     @Test
+    void occasionalTimeoutsDoNotStopAReceiverThatWorksInParallel() {
+        forSeeds(
+                10,
+                random -> {
+                    var webhook = SimulatedWebhook.steady(random, 100_000, 0, 200);
+                    webhook.responseMs =
+                            () -> random.nextInt(100) < 3 ? SimulatedWebhook.TIMEOUT_MS + 1 : 200;
+                    webhook.runFor(1_800_000, _ -> 204);
+
+                    // One request at a time would deliver 2,700.
+                    assertThat(webhook.accepted.size()).isGreaterThan(30_000);
+                });
+    }
+
+    @Test
     void aSlowReceiverThatWorksInParallelGetsTheFullConcurrency() {
         forSeeds(random -> {
             var webhook = new SimulatedWebhook(random, 3_000, 3_000);

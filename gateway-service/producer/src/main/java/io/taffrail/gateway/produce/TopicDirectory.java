@@ -233,7 +233,10 @@ public final class TopicDirectory {
                                             topic,
                                             SchemaConfigs.VALUE_VALIDATION,
                                             SchemaConfigs.VALUE_STRATEGY)));
-            now.ofTopics().put(topic, known);
+            // Rejected requests can name any number of topics that are never created.
+            if (now.image().topic(topic) != null) {
+                now.ofTopics().put(topic, known);
+            }
         }
         return known;
     }
