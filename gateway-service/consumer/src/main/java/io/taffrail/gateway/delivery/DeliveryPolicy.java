@@ -28,6 +28,9 @@ public final class DeliveryPolicy {
     /** A longer wait for the endpoint is an outage, and not the pace of its rate limit. */
     private static final long RATE_INTERVAL_MS_MAX = 60_000;
 
+    /** A rate limit lets several requests pass between two rejections. */
+    private static final long THROTTLED_MS = 1_000;
+
     /** Records that are locked ahead for each request in flight, to save round trips. */
     private static final int PREFETCH_FACTOR = 4;
 
@@ -236,7 +239,7 @@ public final class DeliveryPolicy {
             return Settlement.REJECT;
         }
         double tookMs =
-                request.isProbe && processedMs != null && throttledMs >= processedMs
+                request.isProbe && processedMs != null && throttledMs >= processedMs - THROTTLED_MS
                         ? Math.min(RATE_INTERVAL_MS_MAX, nowMs - processedMs)
                         : attempt.durationNs() / 1e6 / request.limit;
         retriesEndMs = Math.max(retriesEndMs, (double) nowMs) + RETRY_SPACING * tookMs;
