@@ -220,8 +220,8 @@ final class S3Store implements ObjectStore {
         } catch (SdkException | UncheckedIOException e) {
             if (FailureCauses.isUntrusted(e)) {
                 throw new BackupException(
-                        "Cannot connect to %s, because its certificate is not from a trusted CA. Specify that CA with --s3-ca-file, AWS_CA_BUNDLE or %s.",
-                        url(), TrustedAuthorities.VARIABLE);
+                        "Cannot connect to %s, because %s. For the target alone, use --s3-ca-file or AWS_CA_BUNDLE.",
+                        url(), FailureCauses.describe(e));
             }
             throw new IOException(e.getMessage(), e);
         }

@@ -391,8 +391,7 @@ class ControllerApiTest {
         try (var gateway = new TestNode(1_000, new UUID(9, 9), controller.port())) {
             gateway.link.discover();
             gateway.link.register(List.of());
-            await().atMost(Duration.ofSeconds(10))
-                    .until(() -> gateway.link.ready().isDone());
+            await().atMost(Duration.ofSeconds(10)).until(() -> gateway.link.ready().isDone());
 
             assertThat(controller.image().gateways()).hasSize(1);
             assertThat(controller.image().brokers()).isEmpty();
