@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ public final class Backup {
     private String clusterId = "";
     private boolean isStarted;
     private boolean isListing;
+    private boolean hasFailed;
 
     /**
      * What a backup would copy.
@@ -121,16 +124,16 @@ public final class Backup {
      * After {@link #create}, deletes the backups that are not kept, if it has listed the target.
      */
     public Deletion.Result expire() {
-        return isListing ? deleteExpired(false) : Deletion.Result.NONE;
+        return isListing ? deleteExpired() : Deletion.Result.NONE;
     }
 
-    private Deletion.Result deleteExpired(boolean needsRoom) {
+    private Deletion.Result deleteExpired() {
         Keep keep = options.keep();
         if (keep == null) {
             return Deletion.Result.NONE;
         }
         Set<String> inUse = InterruptedRestore.backupsInUse(router.metadata().image());
-        return new Deletion(repository, run).expire(incomplete(List.of()), keep, inUse, needsRoom);
+        return new Deletion(repository, run).expire(incomplete(List.of()), keep, inUse, isStarted);
     }
 
     /** Runs an attempt. If no backup has ever worked, its failure makes backups overdue. */
@@ -195,7 +198,7 @@ public final class Backup {
         } catch (BackupException e) {
             Deletion.Result deleted = Deletion.Result.NONE;
             try {
-                deleted = repository.hasFailedWrite() ? deleteExpired(true) : deleted;
+                deleted = repository.hasFailedWrite() ? deleteExpired() : deleted;
             } catch (BackupException unavailable) {
                 e.addSuppressed(unavailable);
             }
@@ -260,10 +263,17 @@ public final class Backup {
     }
 
     private Inheritance inherit() {
-        Inheritance inherited =
+        Inheritance found =
                 options.isFull()
                         ? Inheritance.NONE
                         : Inheritance.find(repository, run, incomplete(List.of()));
+        // The objects of a deleted topic must not stay protected.
+        Set<UUID> selected =
+                options.topics()
+                        .topicsOf(router.image())
+                        .map(TopicImage::id)
+                        .collect(Collectors.toSet());
+        Inheritance inherited = found.ofTopics(selected);
         copies.startFrom(inherited.topics());
         isListing = inherited.isListing();
         return inherited;
@@ -283,6 +293,7 @@ public final class Backup {
     }
 
     private void saveAfterFailure() {
+        hasFailed = true;
         try {
             if (isStarted) {
                 copies.save();
@@ -294,6 +305,11 @@ public final class Backup {
 
     private Manifest incomplete(List<Topic> topics) {
         return Manifest.incomplete(
-                id, clusterId, options.topics().text(), startedMs, run.nowMs(), topics);
+                id,
+                clusterId,
+                options.topics().text(),
+                startedMs,
+                hasFailed ? Manifest.FAILED : run.nowMs(),
+                topics);
     }
 }

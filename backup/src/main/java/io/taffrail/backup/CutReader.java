@@ -114,6 +114,7 @@ final class CutReader {
      */
     private Set<String> readCompacted(List<PartitionRef> partitions, Map<PartitionRef, Long> ends) {
         long untilMs = run.stopwatchMs() + searchMs;
+        boolean mayReferToEachOther = options.positionTopics() == null;
         while (true) {
             Map<PartitionRef, Long> before = logs.offsets(partitions, Logs.LATEST);
             Map<PartitionRef, Long> read = logs.offsets(partitions, Logs.LATEST);
@@ -123,12 +124,12 @@ final class CutReader {
                     after.keySet().stream()
                             .filter(each ->
                                     open.contains(each)
-                                            || !Objects.equals(after.get(each), before.get(each)))
+                                            || (mayReferToEachOther
+                                                    && !Objects.equals(
+                                                            after.get(each), before.get(each))))
                             .map(PartitionRef::topic)
                             .collect(Collectors.toCollection(TreeSet::new));
-            // With a list, the operator has stated that they do not refer to each other.
-            boolean isSafe =
-                    options.positionTopics() != null || (open.isEmpty() && busy.size() <= 1);
+            boolean isSafe = open.isEmpty() && busy.size() <= 1;
             if (isSafe || run.stopwatchMs() >= untilMs) {
                 // A search takes time in which records can be purged, so it fails only once.
                 searchMs = isSafe ? searchMs : 0;

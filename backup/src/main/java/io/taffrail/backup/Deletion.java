@@ -57,9 +57,9 @@ public final class Deletion {
      *
      * @param current the backup that is running or has just ended
      * @param inUse the backups that restores need
-     * @param needsRoom whether earlier attempts of the series go at once
+     * @param hasInherited whether it protects what it took over, so that failed attempts can go
      */
-    public Result expire(Manifest current, Keep keep, Set<String> inUse, boolean needsRoom) {
+    public Result expire(Manifest current, Keep keep, Set<String> inUse, boolean hasInherited) {
         List<String> expired = new ArrayList<>();
         int newer = 0;
         for (var each : repository.index().headMap(current.id(), true).reversed().entrySet()) {
@@ -75,10 +75,14 @@ public final class Deletion {
                             ? manifest.isOfSameSeries(current)
                                     && newer++ >= keep.count()
                                     && current.startedMs() - manifest.startedMs() > keep.ageMs()
-                            : current.startedMs() - manifest.writtenMs() > ABANDONED_MS
-                                    || (needsRoom
-                                            && manifest.isOfSameSeries(current)
-                                            && !manifest.id().equals(current.id()));
+                            : (hasInherited
+                                            && manifest.hasFailed()
+                                            && manifest.isOfSameSeries(current))
+                                    || current.startedMs()
+                                                    - Math.max(
+                                                            manifest.startedMs(),
+                                                            manifest.writtenMs())
+                                            > ABANDONED_MS;
             if (isExpired && !inUse.contains(entry.id())) {
                 expired.add(entry.id());
             }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,13 @@ record Inheritance(@Nullable Earlier from, List<Topic> topics, boolean isListing
             }
         }
         return NONE;
+    }
+
+    Inheritance ofTopics(Set<UUID> ids) {
+        return new Inheritance(
+                from,
+                topics.stream().filter(topic -> ids.contains(topic.id())).toList(),
+                isListing);
     }
 
     private static boolean isListingDue(Manifest earlier, Manifest running, Limits limits) {

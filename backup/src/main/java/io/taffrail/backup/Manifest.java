@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * The description of one backup; see docs/formats/backup.md.
  *
- * @param writtenMs when this manifest was written
+ * @param writtenMs when this manifest was written, or {@link #FAILED}
  * @param selection the options that selected its topics, or empty for all topics
  * @param protections the security that the cluster had
  * @param topicDefaults the settings that the topics inherited
@@ -36,6 +36,9 @@ public record Manifest(
         List<String> warnings) {
 
     static final int VERSION = 2;
+
+    /** Marks the progress of a backup that has ended with an error. */
+    static final long FAILED = -1;
 
     /**
      * @param settings its overrides
@@ -188,6 +191,10 @@ public record Manifest(
 
     Stream<Partition> partitions() {
         return topics.stream().flatMap(topic -> topic.partitions.stream());
+    }
+
+    boolean hasFailed() {
+        return writtenMs == FAILED;
     }
 
     /** Whether both are of the same cluster and the same selection of topics. */

@@ -148,6 +148,16 @@ class RepositoryTest {
         Manifest running = write(NEW, "a", 30 * DAY_MS, Kind.STARTED);
         String failed = "20260131T000000Z-000001";
         write(failed, "a", 30 * DAY_MS - 1, Kind.STARTED);
+        repository.write(
+                Manifest.incomplete(failed, "a", "", 30 * DAY_MS - 1, Manifest.FAILED, List.of()),
+                Kind.PROGRESS);
+        String concurrent = "20260131T000000Z-000002";
+        write(concurrent, "a", 30 * DAY_MS - 1, Kind.STARTED);
+        assertThat(
+                        new Deletion(repository, run)
+                                .expire(running, Keep.newest(2), Set.of(), false)
+                                .backups())
+                .isEmpty();
 
         assertThat(
                         new Deletion(repository, run)

@@ -37,9 +37,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -81,6 +83,8 @@ class BackupScheduleTest {
                                         "log.cleaner.backoff.ms",
                                         "100",
                                         "offsets.topic.num.partitions",
+                                        "1",
+                                        "transaction.state.log.num.partitions",
                                         "1")));
         connections = new SocketConnections(client());
         producer = new KafkaProducer<>(client(), new StringSerializer(), new StringSerializer());
@@ -158,6 +162,60 @@ class BackupScheduleTest {
                 .doesNotContain(ids.get(0))
                 .contains(ids.get(1), ids.get(2));
         assertThat(succeed("backup verify TARGET")).contains("intact");
+    }
+
+    @Test
+    void aTargetRecoversWhenTheTopicThatFilledItIsDeleted() {
+        succeed("topic create room-large room-small -p 1");
+        var store = new Watched();
+        store.quotaBytes = 250_000;
+        IntStream.range(0, 3).forEach(_ -> produce("room-large", null, "x".repeat(100_000), null));
+        assertThatThrownBy(() -> create(store, "room-*", 0)).hasMessageContaining("No space left");
+        succeed("topic delete room-large --yes");
+        produce("room-small", null, "x".repeat(100_000), null);
+
+        Manifest created = create(store, "room-*", 1);
+
+        assertThat(succeed("backup list TARGET").lines().skip(1))
+                .singleElement()
+                .asString()
+                .contains(created.id());
+    }
+
+    @Test
+    void aLongTransactionInACompactedTopicIsReportedEvenWithAList() throws Exception {
+        succeed("topic create slow -p 1 -c cleanup.policy=compact");
+        Properties settings = client();
+        settings.put("transactional.id", "slow");
+        Run run = Run.inRealTime(Limits.of(1, 60_000, 0));
+        var options =
+                new BackupOptions(
+                        false, new Selection(List.of("slow"), List.of()), List.of(), null);
+        var backup =
+                new Backup(
+                        connections,
+                        new Repository(new Watched(), run),
+                        Secrets.WITHOUT_KEY,
+                        options,
+                        run);
+        try (var writer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            writer.initTransactions();
+            writer.beginTransaction();
+            writer.send(new ProducerRecord<>("slow", "source", "1")).get();
+
+            var created =
+                    CompletableFuture.supplyAsync(
+                            () -> backup.create(_ -> {}), Thread::startVirtualThread);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> run.progress().status().phase().equals("copying positions"));
+            writer.commitTransaction();
+
+            assertThat(created.get().warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("The compacted topics slow");
+        }
     }
 
     @Test
