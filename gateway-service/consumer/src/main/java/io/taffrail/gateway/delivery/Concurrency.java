@@ -14,14 +14,19 @@ final class Concurrency {
 
     private final int max;
     private final long durationNsMax;
+    private final long slowNs;
     private int limit;
     private int slowResponses;
     private int deliveriesOwed;
     private int timeoutsInARow;
 
+    /** The deliveries since one took over half the timeout, up to a limit. */
+    private int slowDeliveryAge = DELIVERIES_PER_TIMEOUT;
+
     Concurrency(int max, long timeoutMs) {
         this.max = max;
         this.durationNsMax = timeoutMs * 1_000_000 * 3 / 4;
+        this.slowNs = timeoutMs * 1_000_000 / 2;
         this.limit = Math.min(max, AT_START);
     }
 
@@ -36,6 +41,10 @@ final class Concurrency {
     void onResponse(Request request, Attempt attempt) {
         if (attempt.outcome() == AttemptOutcome.DELIVERED) {
             timeoutsInARow = 0;
+            slowDeliveryAge =
+                    attempt.durationNs() > slowNs
+                            ? 0
+                            : Math.min(DELIVERIES_PER_TIMEOUT, slowDeliveryAge + 1);
             deliveriesOwed = Math.max(0, deliveriesOwed - 1);
         }
         boolean isSafeIfSerial =
@@ -51,15 +60,18 @@ final class Concurrency {
     /**
      * Requests that fail together halve the limit once. A single probe does not test it.
      *
-     * @param wasOvertaken whether a later request was delivered, so this one was not in a queue
+     * @param wasOvertaken whether a later request was delivered
      */
     void onOverload(Request request, Attempt attempt, boolean wasOvertaken) {
         if (request.limit() > 1) {
             limit = Math.min(limit, request.limit() / 2);
         }
+        // A queue at the receiver also delays the requests that just make it.
+        boolean hasHungAlone =
+                (wasOvertaken || request.inFlight() == 1)
+                        && slowDeliveryAge == DELIVERIES_PER_TIMEOUT;
         if (attempt.outcome() == AttemptOutcome.OVERLOADED
-                && !wasOvertaken
-                && request.inFlight() > 1
+                && !hasHungAlone
                 && attempt.status() == null
                 && attempt.durationNs() > durationNsMax) {
             // A receiver that works in parallel has occasional timeouts too.

@@ -326,15 +326,16 @@ class DeliveryPolicyTest {
     }
 
     @Test
-    void fastRejectionsDoNotOverloadAReceiverThatHandlesOneRequestAtATime() {
+    void fastResponsesDoNotOverloadAReceiverThatHandlesOneRequestAtATime() {
         forSeeds(random -> {
+            int fastStatus = any(random, List.of(413, 204));
             var webhook = SimulatedWebhook.steady(random, 2_500, 0, 1_000);
             long[] busyUntilMs = {0};
-            boolean[] isRejected = {false};
-            // A proxy rejects some at once, and the receiver also processes those that time out.
+            boolean[] isFast = {false};
+            // Some get a response at once, and the receiver also processes those that time out.
             webhook.responseMs =
                     () -> {
-                        if (isRejected[0]) {
+                        if (isFast[0]) {
                             return 5;
                         }
                         busyUntilMs[0] = Math.max(busyUntilMs[0], webhook.nowMs) + 1_000;
@@ -342,9 +343,9 @@ class DeliveryPolicyTest {
                     };
             int[] processed = {0};
             webhook.runToEnd(record -> {
-                isRejected[0] = record % 5 == 0;
-                processed[0] += isRejected[0] ? 0 : 1;
-                return isRejected[0] ? 413 : 204;
+                isFast[0] = record % 5 == 0;
+                processed[0] += isFast[0] ? 0 : 1;
+                return isFast[0] ? fastStatus : 204;
             });
 
             assertThat(processed[0]).isBetween(2_000, 2_199);
