@@ -22,6 +22,8 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <!-- For the brokers of MemoryCluster. -->
+    <dependency><groupId>io.taffrail</groupId><artifactId>schema-model</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
