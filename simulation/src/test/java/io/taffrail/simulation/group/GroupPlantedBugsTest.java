@@ -29,8 +29,8 @@ class GroupPlantedBugsTest {
         "loaded classic members get no session, coordinator.group.classic.ClassicProtocol, onLoaded, NOTHING",
         "commits of another generation are taken, coordinator.group.classic.MemberValidation, ofCommit, NOTHING",
         "members that convert get no session, coordinator.group.convert.Upgrade, beginSession, NOTHING",
-        "a removed member does not rejoin, link.GroupMember, rejoin, NOTHING",
-        "a member does not revoke its partitions, link.GroupMember, onRevocationComplete, NOTHING",
+        "a removed member does not rejoin, clusterclient.GroupMember, rejoin, NOTHING",
+        "a member does not revoke its partitions, clusterclient.GroupMember, onRevocationComplete, NOTHING",
     })
     void isFound(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {
