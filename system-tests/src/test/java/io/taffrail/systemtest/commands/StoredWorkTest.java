@@ -186,6 +186,8 @@ class StoredWorkTest {
 
     private void anUploadEndsWithItsPermission() throws IOException {
         URI node = URI.create(calls.httpUrl());
+        assertThat(calls.send("a", "POST", "/topics/a-upload/records", "0").statusCode())
+                .isEqualTo(201);
         try (var socket = new Socket(node.getHost(), node.getPort())) {
             String credentials =
                     Base64.getEncoder()
@@ -196,12 +198,14 @@ class StoredWorkTest {
                                             + node.getAuthority()
                                             + "\r\nAuthorization: Basic "
                                             + credentials
-                                            + "\r\nContent-Length: 2\r\n\r\n1")
+                                            + "\r\nContent-Length: 100001\r\n\r\n"
+                                            + "1".repeat(100_000))
                                     .getBytes(UTF_8));
-            // The request creates its topic once it is authorized.
+            // The gateway reads the body once the request is authorized.
             eventually(() ->
-                    assertThat(calls.send("a", "GET", "topics/a-upload", "").statusCode())
-                            .isEqualTo(200));
+                    assertThat(calls.send(SecuredNode.ADMIN, "GET", "/metrics", "").body())
+                            .containsPattern(
+                                    "taffrail_memory_pool_used_bytes\\{[^}]*http_arriving[^}]*} [1-9]"));
             acl("a", "TOPIC", "a-upload", "DENY");
             eventually(() ->
                     assertThat(calls.send("a", "GET", "topics/a-upload", "").statusCode())
