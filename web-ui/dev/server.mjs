@@ -163,8 +163,8 @@ tails.on("connection", (socket, request) => {
 });
 server.on("upgrade", (request, socket, head) => {
   const path = new URL(request.url, "http://localhost").pathname;
-  const door = path === "/ui/v1/live" ? live : /^\/topics\/[^/]+\/ws$/.test(path) ? tails : null;
-  if (door === null) socket.destroy();
-  else door.handleUpgrade(request, socket, head, (opened) => door.emit("connection", opened, request));
+  const sockets = path === "/ui/v1/live" ? live : /^\/topics\/[^/]+\/ws$/.test(path) ? tails : null;
+  if (sockets === null) socket.destroy();
+  else sockets.handleUpgrade(request, socket, head, (opened) => sockets.emit("connection", opened, request));
 });
 server.listen(PORT, () => console.log(`mock gateway at http://localhost:${PORT}/ui/`));

@@ -116,17 +116,17 @@ export interface ReadQuery {
  */
 export const BYTES = { key_format: "base64", value: "base64", decoded: "1" };
 
-export function readPath(topic: string, query: ReadQuery, door: "records" | "ws"): string {
+export function readPath(topic: string, query: ReadQuery, endpoint: "records" | "ws"): string {
   const params = new URLSearchParams({ from: query.from, ...BYTES });
   if (query.to !== undefined) params.set("to", query.to);
-  if (door === "records") params.set("limit", String(query.limit));
-  if (door === "records" && query.search === undefined) params.set("order", "time");
-  if (door === "ws") params.set("batch", "200");
+  if (endpoint === "records") params.set("limit", String(query.limit));
+  if (endpoint === "records" && query.search === undefined) params.set("order", "time");
+  if (endpoint === "ws") params.set("batch", "200");
   if (query.isUncommitted === true) params.set("isolation", "uncommitted");
   if (query.partition !== undefined) params.set("partition", String(query.partition));
   for (const each of query.filter ?? []) params.append("filter", each);
   for (const each of query.search ?? []) params.append("search", each);
-  return `/topics/${encodeURIComponent(topic)}/${door}?${params}`;
+  return `/topics/${encodeURIComponent(topic)}/${endpoint}?${params}`;
 }
 
 /** A page with the records of all partitions, ordered by time. */

@@ -38,7 +38,7 @@ export function Topology() {
 
 function Picture({ nodes }: { nodes: Nodes }) {
   const navigate = useNavigate();
-  const { width, height, racks, door, gateways, controllers } = layout(nodes);
+  const { width, height, racks, gatewayArea, gateways, controllers } = layout(nodes);
   const boxes = racks.flatMap((rack) => rack.brokers);
   const most = Math.max(1, ...boxes.flatMap(({ broker }) => [broker.bytesInPerS ?? 0, broker.bytesOutPerS ?? 0]));
   const leader = controllers.find((box) => nodes.controllers[box.id]?.leader);
@@ -49,8 +49,15 @@ function Picture({ nodes }: { nodes: Nodes }) {
       role="group"
       aria-label="Nodes and the traffic between them"
     >
-      <rect x={door.x} y={door.y} width={door.width} height={door.height} rx="10" className={styles.rack} />
-      <text x={door.x + 14} y={door.y + 20} className={styles.rackName}>
+      <rect
+        x={gatewayArea.x}
+        y={gatewayArea.y}
+        width={gatewayArea.width}
+        height={gatewayArea.height}
+        rx="10"
+        className={styles.rack}
+      />
+      <text x={gatewayArea.x + 14} y={gatewayArea.y + 20} className={styles.rackName}>
         Gateways and Kafka clients
       </text>
       {boxes.map((box, index) => {
@@ -60,10 +67,18 @@ function Picture({ nodes }: { nodes: Nodes }) {
         return (
           <g key={box.id}>
             {bytesInPerS > 0 && (
-              <path d={curve(door, box, -8, share)} className={styles.in} strokeWidth={band(bytesInPerS, most)} />
+              <path
+                d={curve(gatewayArea, box, -8, share)}
+                className={styles.in}
+                strokeWidth={band(bytesInPerS, most)}
+              />
             )}
             {bytesOutPerS > 0 && (
-              <path d={curve(door, box, 8, share)} className={styles.out} strokeWidth={band(bytesOutPerS, most)} />
+              <path
+                d={curve(gatewayArea, box, 8, share)}
+                className={styles.out}
+                strokeWidth={band(bytesOutPerS, most)}
+              />
             )}
           </g>
         );

@@ -17,7 +17,7 @@ export interface Layout {
   height: number;
   racks: Rack[];
   /** The clients of the brokers: the gateways, and native Kafka clients. */
-  door: Box;
+  gatewayArea: Box;
   gateways: Box[];
   controllers: Box[];
 }
@@ -70,8 +70,8 @@ export function layout(nodes: Nodes): Layout {
   const height = Math.max(y, Math.max(2, gateways.length, controllers.length) * (CARD.height + GAP) + 2 * RACK_HEAD);
   const inDoor = column(gateways, RACK_PAD + 1, height);
   const top = Math.min(height / 2 - CARD.height, ...inDoor.map((box) => box.y)) - RACK_HEAD;
-  const door = {
-    id: "door",
+  const gatewayArea = {
+    id: "gatewayArea",
     x: 1,
     y: top,
     width: CARD.width + 2 * RACK_PAD,
@@ -81,7 +81,7 @@ export function layout(nodes: Nodes): Layout {
     width: WIDTH,
     height,
     racks,
-    door,
+    gatewayArea,
     gateways: inDoor,
     controllers: column(controllers, WIDTH - CARD.width - 1, height),
   };
