@@ -37,6 +37,7 @@ final class Libraries {
                             "spring-boot-web-server-",
                             "spring-boot-http-converter-",
                             "spring-boot-jackson-",
+                            "spring-boot-transaction-",
                             "tomcat-embed-",
                             "jackson-",
                             "logback-",
