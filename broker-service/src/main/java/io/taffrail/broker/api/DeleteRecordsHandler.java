@@ -3,6 +3,7 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.RecordsDeleted;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -67,7 +68,7 @@ final class DeleteRecordsHandler implements ApiHandler {
                                 .setPartitionIndex(requested.partitionIndex())
                                 .setLowWatermark(UNKNOWN);
                 topicResult.partitions().add(result);
-                results.add(delete(result, topic.name(), requested, request.timeoutMs()));
+                results.add(delete(exchange, result, topic.name(), requested, request.timeoutMs()));
             }
         }
         CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
@@ -83,6 +84,7 @@ final class DeleteRecordsHandler implements ApiHandler {
     }
 
     private CompletableFuture<?> delete(
+            Exchange exchange,
             DeleteRecordsPartitionResult result,
             String topic,
             DeleteRecordsPartition requested,
@@ -96,6 +98,11 @@ final class DeleteRecordsHandler implements ApiHandler {
         TopicImage image = images.get().topic(topic);
         if (StateTopics.contains(topic) || (image != null && image.internal())) {
             result.setErrorCode(ErrorTable.code(ErrorCode.INVALID_TOPIC_EXCEPTION));
+            return CompletableFuture.completedFuture(null);
+        }
+        // The mirror, which is a super user, makes the log start offset follow the source's.
+        if (MirrorConfigs.isMirrored(images.get(), topic) && !exchange.access().isUnlimited()) {
+            result.setErrorCode(ErrorTable.code(ErrorCode.POLICY_VIOLATION));
             return CompletableFuture.completedFuture(null);
         }
         return partition

@@ -16,6 +16,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -139,7 +140,11 @@ final class ProduceHandler implements ApiHandler {
                                     + ": commit offsets through the consumer group instead"));
             return;
         }
-        Rejection writeRejection = partitions.writeRejection(partition, exchange::isFromNode);
+        boolean isFromMirror =
+                partition.id().topic().equals(MirrorStatus.TOPIC)
+                        && exchange.access().isUnlimited();
+        Rejection writeRejection =
+                isFromMirror ? null : partitions.writeRejection(partition, exchange::isFromNode);
         if (writeRejection != null) {
             operation.reject(partitionResponse, writeRejection);
             return;
@@ -194,7 +199,7 @@ final class ProduceHandler implements ApiHandler {
                     partitionResponse,
                     new Rejection(
                             ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
-                            "only a super user can restore " + partition.id()));
+                            "only a super user can restore or mirror " + partition.id()));
             return;
         }
         exchange.frame().retain();

@@ -4,6 +4,7 @@ import io.taffrail.broker.storage.CompactionRules;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.StoredCompression;
@@ -43,6 +44,7 @@ final class LogConfigs {
                         configs.topicLong(topic, TopicConfigs.MAX_COMPACTION_LAG_MS),
                         configs.topicLong(topic, TopicConfigs.DELETE_RETENTION_MS)),
                 configs.topicBoolean(topic, BackupConfigs.IN_PROGRESS),
+                configs.topicBoolean(topic, MirrorConfigs.IN_PROGRESS),
                 configs.topicLong(topic, BackupConfigs.RETENTION_PAUSED_UNTIL_MS),
                 null);
     }

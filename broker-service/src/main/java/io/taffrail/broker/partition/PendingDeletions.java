@@ -65,9 +65,7 @@ final class PendingDeletions {
     }
 
     private @Nullable Rejection rejection(LeaderState state, PartitionLog log, long offset) {
-        if (log.config().isCompacted()
-                && !log.config().isDeleted()
-                && !log.config().isRestoring()) {
+        if (log.config().isCompacted() && !log.config().isDeleted() && !log.config().isCopy()) {
             return new Rejection(
                     ErrorCode.POLICY_VIOLATION,
                     ("cannot delete records of %s by offset, because its cleanup.policy is compact: write a"

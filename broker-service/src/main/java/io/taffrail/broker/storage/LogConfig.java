@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param isDeleted {@code cleanup.policy} contains {@code delete}
  * @param isCompacted {@code cleanup.policy} contains {@code compact}
  * @param isRestoring {@code restore.in.progress}
+ * @param isMirrored {@code mirror.in.progress}
  * @param retentionPausedUntilMs {@code restore.retention.paused.until.ms}
  * @param recordCheck additional validation of produced records, or null
  */
@@ -56,6 +57,7 @@ public record LogConfig(
         boolean isCompacted,
         CompactionRules compaction,
         boolean isRestoring,
+        boolean isMirrored,
         long retentionPausedUntilMs,
         @Nullable RecordCheck recordCheck) {
 
@@ -81,6 +83,7 @@ public record LogConfig(
                     false,
                     CompactionRules.DEFAULT,
                     false,
+                    false,
                     0,
                     null);
 
@@ -89,9 +92,14 @@ public record LogConfig(
         return flushMessages == 1;
     }
 
+    /** Whether only a restore or a mirror writes to the log, at the original offsets. */
+    public boolean isCopy() {
+        return isRestoring || isMirrored;
+    }
+
     /** Whether {@code retention.ms} and {@code retention.bytes} apply at that time. */
     public boolean appliesRetention(long nowMs) {
-        return isDeleted && !isRestoring && nowMs >= retentionPausedUntilMs;
+        return isDeleted && !isCopy() && nowMs >= retentionPausedUntilMs;
     }
 
     /** Whether {@code max.compaction.lag.ms} applies. */
@@ -148,6 +156,7 @@ public record LogConfig(
         private boolean isCompacted;
         private CompactionRules compaction;
         private final boolean isRestoring;
+        private boolean isMirrored;
         private final long retentionPausedUntilMs;
         private @Nullable RecordCheck recordCheck;
 
@@ -172,6 +181,7 @@ public record LogConfig(
             isCompacted = from.isCompacted;
             compaction = from.compaction;
             isRestoring = from.isRestoring;
+            isMirrored = from.isMirrored;
             retentionPausedUntilMs = from.retentionPausedUntilMs;
             recordCheck = from.recordCheck;
         }
@@ -271,6 +281,11 @@ public record LogConfig(
             return this;
         }
 
+        public Builder isMirrored(boolean value) {
+            isMirrored = value;
+            return this;
+        }
+
         public Builder recordCheck(@Nullable RecordCheck value) {
             recordCheck = value;
             return this;
@@ -298,6 +313,7 @@ public record LogConfig(
                     isCompacted,
                     compaction,
                     isRestoring,
+                    isMirrored,
                     retentionPausedUntilMs,
                     recordCheck);
         }

@@ -24,6 +24,7 @@ class LogConfigsTest {
                     "confluent.value.schema.validation",
                     "errors.deadletterqueue.group.enable",
                     "min.insync.replicas",
+                    "mirror.source",
                     "restore.backup",
                     "restore.topic.id",
                     "unclean.leader.election.enable",

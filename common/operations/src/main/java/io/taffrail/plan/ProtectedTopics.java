@@ -14,6 +14,7 @@ public final class ProtectedTopics {
                     "__transaction_state",
                     "__idempotency_keys",
                     "__share_group_state",
+                    "__mirror_status",
                     SCHEMAS);
 
     private ProtectedTopics() {}

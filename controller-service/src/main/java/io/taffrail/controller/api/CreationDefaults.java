@@ -17,6 +17,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.mirror.MirrorStatus;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -42,6 +43,11 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                             1,
                             stateReplicas(image),
                             Map.of(TopicConfigs.CLEANUP_POLICY, "compact"));
+            case StateTopics.MIRROR_STATUS ->
+                    new CreationDefaults(
+                            MirrorStatus.TOPIC_PARTITIONS,
+                            stateReplicas(image),
+                            MirrorStatus.TOPIC_SETTINGS);
             case IdempotencyTopic.NAME ->
                     new CreationDefaults(
                             IdempotencyTopic.partitionsFor(stateReplicas(image)),

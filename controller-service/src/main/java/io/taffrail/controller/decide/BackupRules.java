@@ -9,6 +9,7 @@ import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.BackupConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.machine.Decision;
@@ -23,8 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Imports metadata from a backup, and keeps its settings out of clusters that cannot read them. */
+/**
+ * Imports metadata from a backup, and keeps the settings of backups and mirrors out of clusters
+ * that cannot read them.
+ */
 final class BackupRules {
 
     private BackupRules() {}
@@ -53,59 +58,81 @@ final class BackupRules {
     }
 
     /**
-     * A topic that is being restored drops transaction markers, so it must never have had a
-     * producer.
+     * A topic that is being restored or mirrored drops transaction markers, so it must never have
+     * had a producer.
      */
     static Optional<Rejection> reopeningRejection(
             Map<String, String> before, Map<String, String> after) {
-        String value = after.get(BackupConfigs.IN_PROGRESS);
-        return value == null || value.equals(before.get(BackupConfigs.IN_PROGRESS))
+        return reopeningRejection(before, after, BackupConfigs.IN_PROGRESS, "restore")
+                .or(() -> reopeningRejection(before, after, MirrorConfigs.IN_PROGRESS, "mirror"));
+    }
+
+    private static Optional<Rejection> reopeningRejection(
+            Map<String, String> before, Map<String, String> after, String name, String command) {
+        String value = after.get(name);
+        return value == null || value.equals(before.get(name))
                 ? Optional.empty()
                 : Optional.of(
                         new Rejection(
                                 ErrorCode.INVALID_CONFIG,
-                                BackupConfigs.IN_PROGRESS
-                                        + " cannot be set on an existing topic: `taffrail restore` sets it when it creates one"));
+                                "%s cannot be set on an existing topic: `taffrail %s` sets it when it creates one"
+                                        .formatted(name, command)));
     }
 
-    static boolean setsBackupSetting(ControllerCommand command) {
+    static boolean setsAny(ControllerCommand command, Set<String> names) {
         return switch (command) {
-            case CreateTopic create ->
-                    create.configs().keySet().stream().anyMatch(BackupConfigs.NAMES::contains);
+            case CreateTopic create -> create.configs().keySet().stream().anyMatch(names::contains);
             case AlterConfigs alter ->
                     alter.resource().type() != ConfigResource.Type.CONTROLLER
                             && alter.edits().stream()
                                     .anyMatch(edit ->
-                                            edit.value() != null
-                                                    && BackupConfigs.NAMES.contains(edit.key()));
+                                            edit.value() != null && names.contains(edit.key()));
             default -> false;
         };
     }
 
-    /** Removing these settings could delete restored records. */
+    /** Removing these settings could delete restored records, or would promote a topic. */
     static Optional<Rejected> downgradeRejection(MetadataImage image, UpdateFeature update) {
-        return downgradeEvents(image).stream()
-                .filter(_ -> update.level() < RulesLevels.BACKUPS)
-                .filter(each ->
-                        each.key().equals(BackupConfigs.IN_PROGRESS)
-                                || each.key().equals(BackupConfigs.RETENTION_PAUSED_UNTIL_MS))
-                .map(each ->
-                        Rejected.because(
-                                ErrorCode.INVALID_UPDATE_VERSION,
-                                "%s of %s is not supported below %s %d: delete that setting first",
-                                each.key(),
-                                each.resource(),
-                                RulesLevels.FEATURE,
-                                RulesLevels.BACKUPS))
-                .findFirst();
+        for (ConfigChanged removal : downgradeEvents(image, update.level())) {
+            switch (removal.key()) {
+                case BackupConfigs.IN_PROGRESS, BackupConfigs.RETENTION_PAUSED_UNTIL_MS -> {
+                    return unsupported(removal, RulesLevels.BACKUPS, "delete that setting");
+                }
+                case MirrorConfigs.IN_PROGRESS -> {
+                    return unsupported(
+                            removal,
+                            RulesLevels.MIRRORS,
+                            "run `taffrail mirror promote`, or delete the topic");
+                }
+                default -> {}
+            }
+        }
+        return Optional.empty();
     }
 
-    /** One removal for each backup setting. */
-    static List<ConfigChanged> downgradeEvents(MetadataImage image) {
+    private static Optional<Rejected> unsupported(
+            ConfigChanged setting, short level, String remedy) {
+        return Optional.of(
+                Rejected.because(
+                        ErrorCode.INVALID_UPDATE_VERSION,
+                        "%s of %s is not supported below %s %d: %s first",
+                        setting.key(),
+                        setting.resource(),
+                        RulesLevels.FEATURE,
+                        level,
+                        remedy));
+    }
+
+    /** One removal for each setting of a backup or a mirror that the level does not support. */
+    static List<ConfigChanged> downgradeEvents(MetadataImage image, short level) {
         List<ConfigChanged> removals = new ArrayList<>();
         for (ConfigResource resource : image.configuredResources()) {
             image.configs(resource).keySet().stream()
-                    .filter(BackupConfigs.NAMES::contains)
+                    .filter(key ->
+                            (level < RulesLevels.BACKUPS && BackupConfigs.NAMES.contains(key))
+                                    || (level < RulesLevels.MIRRORS
+                                            && resource.type() == ConfigResource.Type.TOPIC
+                                            && MirrorConfigs.NAMES.contains(key)))
                     .forEach(key -> removals.add(new ConfigChanged(resource, key, null)));
         }
         return removals;

@@ -10,6 +10,7 @@ import io.taffrail.kernel.config.ConfigCatalogue;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigType;
 import io.taffrail.kernel.config.GroupConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -49,6 +50,13 @@ final class ConfigRules {
         var after =
                 new TreeMap<String, String>(
                         command.replacesAll() ? RebalanceRules.managed(before) : before);
+        // A tool that replaces all settings must not promote a topic by omitting these.
+        before.forEach((key, value) -> {
+            if (MirrorConfigs.NAMES.contains(key)
+                    && command.resource().type() == ConfigResource.Type.TOPIC) {
+                after.put(key, value);
+            }
+        });
         for (ConfigEdit edit : command.edits()) {
             Optional<Rejection> rejection = apply(command.resource(), edit, after);
             if (rejection.isPresent()) {

@@ -11,8 +11,10 @@ import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.ImportMetadata;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -138,10 +140,8 @@ public final class FeatureRules {
                     "brokers do not share settings below %s %d: start all of them with the cluster's %s first",
                     RULES, RulesLevels.CLUSTER_SETTINGS, shared.get());
         }
-        var events = new ArrayList<MetadataEvent>();
-        if (command.level() < RulesLevels.BACKUPS) {
-            events.addAll(BackupRules.downgradeEvents(image));
-        }
+        var events =
+                new ArrayList<MetadataEvent>(BackupRules.downgradeEvents(image, command.level()));
         if (command.level() < RulesLevels.DEAD_LETTER_CREATORS) {
             events.addAll(QueueRules.withoutCreators(image));
         }
@@ -198,10 +198,14 @@ public final class FeatureRules {
         if (NewerSettingsRules.needsLevel(command)) {
             return RulesLevels.KAFKA_4_4_SETTINGS;
         }
+        if (BackupRules.setsAny(command, MirrorConfigs.NAMES)) {
+            return RulesLevels.MIRRORS;
+        }
         if (command instanceof ReportReplicas) {
             return RulesLevels.REPLICA_REPORTS;
         }
-        if (command instanceof ImportMetadata || BackupRules.setsBackupSetting(command)) {
+        if (command instanceof ImportMetadata
+                || BackupRules.setsAny(command, BackupConfigs.NAMES)) {
             return RulesLevels.BACKUPS;
         }
         if (command instanceof ChangeAccess) {

@@ -58,11 +58,14 @@ public final class StateTopicRules {
 
     private static Optional<Rejected> rejection(CreateTopic create) {
         int partitions = Math.max(create.partitions(), create.assignment().size());
-        if (create.name().equals(StateTopics.SCHEMAS) && partitions > 1) {
+        boolean hasOnePartition =
+                create.name().equals(StateTopics.SCHEMAS)
+                        || create.name().equals(StateTopics.MIRROR_STATUS);
+        if (hasOnePartition && partitions > 1) {
             return Optional.of(
                     Rejected.because(
                             ErrorCode.INVALID_PARTITIONS,
-                            "internal topic %s cannot have %d partitions, because the registry reads only the first: create it with 1",
+                            "internal topic %s cannot have %d partitions, because only the first is read: create it with 1",
                             create.name(),
                             partitions));
         }

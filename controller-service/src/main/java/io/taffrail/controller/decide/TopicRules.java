@@ -25,6 +25,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
 import java.util.ArrayList;
@@ -168,7 +169,10 @@ final class TopicRules {
         boolean isIdempotencyTopic =
                 name.equals(IdempotencyTopic.NAME)
                         && image.featureLevel(FeatureRules.RULES) >= RulesLevels.TRANSACTIONS;
-        return isCanaryTopic || isIdempotencyTopic || INTERNAL.contains(name);
+        boolean isMirrorStatus =
+                name.equals(StateTopics.MIRROR_STATUS)
+                        && image.featureLevel(FeatureRules.RULES) >= RulesLevels.MIRRORS;
+        return isCanaryTopic || isIdempotencyTopic || isMirrorStatus || INTERNAL.contains(name);
     }
 
     private static Optional<Rejected> nameRejection(MetadataImage image, String name) {

@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.validation.AppendResult.Rejected;
 import io.taffrail.broker.storage.validation.BatchAdmission;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.FreeSpace;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
@@ -132,7 +133,7 @@ final class Appender {
         return results;
     }
 
-    /** Appends as the leader of a topic that is being restored. Only the restore may write. */
+    /** Appends as the leader of a topic that only a restore or a mirror may write to. */
     AppendResult[] restore(List<AppendRequest> requests, int leaderEpoch, long nowMs)
             throws IOException {
         var results = new AppendResult[requests.size()];
@@ -143,13 +144,24 @@ final class Appender {
                         case RESTORE -> restore(request.batches(), leaderEpoch, nowMs);
                         // No transaction has records here, and its coordinator must not wait.
                         case MARKER, NEXT_EPOCH_MARKER -> atEnd();
-                        case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR -> {
-                            onRejected(List.of(request));
-                            yield RESTORING;
-                        }
+                        case CLIENT, NEXT_EPOCH_CLIENT, CONFIRMED_CLIENT, COORDINATOR ->
+                                reject(request);
                     };
         }
         return results;
+    }
+
+    private Rejected reject(AppendRequest request) {
+        if (state.config().isMirrored()) {
+            PartitionName name =
+                    PartitionName.ofDirectory(String.valueOf(state.directory.getFileName()));
+            return new Rejected(
+                    MirrorConfigs.readOnly(
+                            name == null ? state.directory.toString() : name.topic()));
+        }
+        // The producer will retry, and its later batches must not overtake this one.
+        onRejected(List.of(request));
+        return RESTORING;
     }
 
     /** Skips the batches that the log already has, so a request can be repeated. */

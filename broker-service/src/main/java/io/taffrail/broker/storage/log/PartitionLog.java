@@ -143,7 +143,7 @@ public final class PartitionLog {
                 state.finishChange();
                 state.touch();
                 AppendResult[] results =
-                        state.config().isRestoring()
+                        state.config().isCopy()
                                 ? appender.restore(requests, leaderEpoch, nowMs)
                                 : appender.append(requests, leaderEpoch, nowMs);
 

@@ -20,7 +20,7 @@ public enum AppendOrigin {
      * the end of the next transaction.
      */
     NEXT_EPOCH_MARKER,
-    /** A restore: any number of batches that keep their offsets. */
+    /** A restore or a mirror: any number of batches that keep their offsets. */
     RESTORE;
 
     public boolean isClient() {

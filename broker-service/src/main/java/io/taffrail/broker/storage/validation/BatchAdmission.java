@@ -29,7 +29,7 @@ public final class BatchAdmission {
             new Rejected(
                     new Rejection(
                             ErrorCode.INVALID_TOPIC_EXCEPTION,
-                            "the topic is not being restored, so its records cannot keep their offsets"));
+                            "the topic is not being restored or mirrored, so its records cannot keep their offsets"));
 
     private final BatchValidator validator;
     private final BatchHeader header = new BatchHeader();

@@ -39,6 +39,16 @@ public final class StateTopicConfigs {
         }
     }
 
+    /**
+     * The overrides of a new {@link StateTopics#MIRROR_STATUS}. Its readers start at the beginning,
+     * so segments are small. One record describes up to 10,000 partitions.
+     */
+    public static final Map<String, String> OF_MIRROR_STATUS =
+            Map.of(
+                    TopicConfigs.CLEANUP_POLICY, "compact",
+                    TopicConfigs.SEGMENT_BYTES, Integer.toString(8 << 20),
+                    TopicConfigs.MAX_MESSAGE_BYTES, Integer.toString(8 << 20));
+
     private static final String LOSES_STATE = "state could be lost";
     private static final String REJECTS_WRITES = "the cluster's own writes could be rejected";
 
@@ -96,6 +106,7 @@ public final class StateTopicConfigs {
             case CoordinatedTopics.CONSUMER_OFFSETS,
                     CoordinatedTopics.TRANSACTION_STATE,
                     QueueStateTopic.NAME,
+                    StateTopics.MIRROR_STATUS,
                     StateTopics.SCHEMAS ->
                     COMPACTED.get(name);
             case IdempotencyTopic.NAME -> KEYS.get(name);

@@ -129,6 +129,7 @@ public final class TopicConfigs {
         SchemaConfigs.addTo(catalogue);
         ShareConfigs.addToTopic(catalogue);
         BackupConfigs.addToTopic(catalogue);
+        MirrorConfigs.addToTopic(catalogue);
         return catalogue.build();
     }
 

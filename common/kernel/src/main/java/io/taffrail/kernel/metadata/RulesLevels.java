@@ -97,6 +97,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the topic settings that Kafka 4.4 added can be stored. */
     public static final short KAFKA_4_4_SETTINGS = 8;
 
+    /** From this level on, topics can be mirrored from another cluster. */
+    public static final short MIRRORS = 8;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

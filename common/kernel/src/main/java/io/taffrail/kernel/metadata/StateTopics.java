@@ -17,6 +17,9 @@ public final class StateTopics {
     /** Named as in Confluent's registry, so that either registry can take over the other's. */
     public static final String SCHEMAS = "_schemas";
 
+    /** What mirrors report about their topics. It describes this cluster, and is never copied. */
+    public static final String MIRROR_STATUS = "__mirror_status";
+
     /**
      * @param remedy how to remove entries without damaging the rest
      */
@@ -36,6 +39,10 @@ public final class StateTopics {
                             "lower its retention.ms instead"),
                     QueueStateTopic.NAME,
                     new Content("the progress of share groups", "delete the groups instead"),
+                    MIRROR_STATUS,
+                    new Content(
+                            "the status of mirrored topics",
+                            "promote or delete those topics instead"),
                     SCHEMAS,
                     new Content(
                             "the schemas that stored records refer to by id",
@@ -56,7 +63,10 @@ public final class StateTopics {
         return contains(topic) && !topic.equals(SCHEMAS)
                 ? new Rejection(
                         ErrorCode.INVALID_TOPIC_EXCEPTION,
-                        "only nodes can write to " + topic + ": use another topic")
+                        "only %s can write to %s: use another topic"
+                                .formatted(
+                                        topic.equals(MIRROR_STATUS) ? "`taffrail mirror`" : "nodes",
+                                        topic))
                 : null;
     }
 

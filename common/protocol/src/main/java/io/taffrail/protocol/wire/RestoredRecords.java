@@ -5,7 +5,8 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
  * The tagged field of a Produce request whose batches keep their offsets. Only a topic that is
- * being restored accepts it. The response's base offset is the log end offset after the write.
+ * being restored or mirrored accepts it. The response's base offset is the log end offset after the
+ * write.
  */
 public final class RestoredRecords {
 
