@@ -69,6 +69,7 @@ services:
     ports: !reset []
 
   backup: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
+  mirror: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
 
   # Scrapes metrics as the first user. In production, create a user with only DESCRIBE permission on the cluster.
   prometheus:

@@ -8,6 +8,7 @@
 #   docker compose --profile observability up -d     adds Prometheus (localhost:9090) and Grafana (localhost:3000)
 #   docker compose --profile connect up -d           adds a Kafka Connect worker (localhost:8083), after ./taffrail build connect
 #   docker compose --profile backup up -d            backs up the cluster every hour (docs/guides/backup.md)
+#   docker compose --profile mirror up -d            mirrors the cluster at MIRROR_SOURCE into this one (docs/guides/install.md)
 #
 # Each broker and gateway has two Kafka listeners. KAFKA is for containers in this network, which can resolve broker-1.
 # HOST is for clients on your machine, and advertises localhost with the published port. A client gets the addresses of the listener that it uses.
@@ -154,6 +155,18 @@ services:
       AWS_REGION: ${AWS_REGION:-}
       AWS_ENDPOINT_URL: ${AWS_ENDPOINT_URL:-}
     volumes: ["backups:/var/lib/taffrail"]
+
+  mirror:
+    <<: *service
+    profiles: [mirror]
+    image: ${TAFFRAIL_IMAGES:-taffrail}-gateway:${TAFFRAIL_VERSION:-local}
+    depends_on:
+      broker-1: {condition: service_healthy}
+    command: mirror run --source "${MIRROR_SOURCE:-}" --source-config /etc/taffrail/source/client.properties ${MIRROR_OPTIONS:-}
+    healthcheck: {disable: true}
+    environment:
+      TAFFRAIL_BROKERS: broker-1:9092,broker-2:9092,broker-3:9092
+    volumes: ["${MIRROR_SOURCE_DIRECTORY:-./deploy/mirror}:/etc/taffrail/source:ro"]
 
   prometheus:
     <<: *service

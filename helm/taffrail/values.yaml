@@ -123,6 +123,24 @@ backup:
   nodeSelector: {}
   tolerations: []
 
+# A Deployment that runs `taffrail mirror run`, which copies another cluster into this one (docs/guides/kubernetes.md).
+mirror:
+  enabled: false
+  # The source's bootstrap servers: HOST:PORT[,HOST:PORT].
+  source: ""
+  # A secret with the source's client.properties and the files that it names, which are mounted in /etc/taffrail/source.
+  sourceSecretName: ""
+  # Additional options, such as [--topics, "orders-*"].
+  options: []
+  # With security.enabled: a secret with the keys username and password of a super user of this cluster.
+  userSecretName: ""
+  # The limit leaves room for a second command, such as `taffrail mirror promote`.
+  resources:
+    requests: {cpu: 250m, memory: 512Mi}
+    limits: {memory: 1Gi}
+  nodeSelector: {}
+  tolerations: []
+
 # Whether pods of the same role run on different nodes: soft (preferred), hard (required) or none. Pods are always spread across zones if possible.
 antiAffinity: soft
 

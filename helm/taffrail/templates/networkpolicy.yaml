@@ -35,9 +35,11 @@ spec:
     - from:
         - podSelector:
             matchLabels: {{- include "taffrail.selector" (list $ "test") | nindent 14 }}
-{{- if $.Values.backup.enabled }}
+{{- range $command := list "backup" "mirror" }}
+{{- if (get $.Values $command).enabled }}
         - podSelector:
-            matchLabels: {{- include "taffrail.selector" (list $ "backup") | nindent 14 }}
+            matchLabels: {{- include "taffrail.selector" (list $ $command) | nindent 14 }}
+{{- end }}
 {{- end }}
       ports: [{port: kafka}]
 {{- /* An empty `from` would allow all sources. */}}

@@ -44,11 +44,12 @@ class ComposeFileTest {
                         "gateway-1",
                         "gateway-2",
                         "grafana",
+                        "mirror",
                         "prometheus");
         services.forEach((name, service) -> {
             boolean isWatching = name.equals("grafana") || name.equals("prometheus");
             List<String> requested =
-                    name.equals("connect") || name.equals("backup") ? List.of(name) : null;
+                    List.of("connect", "backup", "mirror").contains(name) ? List.of(name) : null;
             assertThat(service.get("profiles"))
                     .as(name)
                     .isEqualTo(isWatching ? List.of("observability") : requested);

@@ -76,7 +76,7 @@ class RenderedComposeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none", "connect", "observability", "backup", "*"})
+    @ValueSource(strings = {"none", "connect", "observability", "backup", "mirror", "*"})
     void aSecuredClusterPublishesOnlyPortsThatRequireAuthentication(String profile)
             throws Exception {
         for (String address : List.of("", "0.0.0.0")) {
@@ -128,6 +128,34 @@ class RenderedComposeTest {
                 .doesNotContain("started");
         assertThat(Shell.run(Map.of(password, "secret"), LIMIT, entrypoint).output())
                 .isEqualTo("started\n");
+    }
+
+    @Test
+    void aSecuredMirrorHasItsOptionsAndTheCredentialsOfBothClusters() throws Exception {
+        Map<String, String> variables =
+                Map.of(
+                        "MIRROR_SOURCE",
+                        "a:1,b:2",
+                        "MIRROR_OPTIONS",
+                        "--topics orders-*",
+                        "MIRROR_SOURCE_DIRECTORY",
+                        "/srv/source");
+        Service mirror = named("mirror", render(SECURED, "mirror", variables));
+
+        assertThat((List<String>) mirror.fields().get("command"))
+                .containsExactly(
+                        "mirror",
+                        "run",
+                        "--source",
+                        "a:1,b:2",
+                        "--source-config",
+                        "/etc/taffrail/source/client.properties",
+                        "--topics",
+                        "orders-*");
+        assertThat(mirror.environment()).containsKeys("TAFFRAIL_BROKERS", "TAFFRAIL_CONFIG");
+        assertThat((List<Map<String, Object>>) mirror.fields().get("volumes"))
+                .extracting(volume -> volume.get("source") + ":" + volume.get("target"))
+                .containsExactlyInAnyOrder("/srv/source:/etc/taffrail/source", "secured:/secured");
     }
 
     @Test

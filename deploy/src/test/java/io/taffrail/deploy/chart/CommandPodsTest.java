@@ -1,0 +1,100 @@
+package io.taffrail.deploy.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The pods that run the command line: mirrors and backups. */
+class CommandPodsTest {
+
+    private static final Map<String, Object> MIRROR =
+            Map.of("mirror.enabled", true, "mirror.source", "old:9092");
+    private static final Map<String, Object> SECURED =
+            Map.of("tls.enabled", true, "security.enabled", true, "security.secretName", "nodes");
+
+    @SafeVarargs
+    private static Chart with(Map<String, Object>... values) {
+        var all = new HashMap<String, Object>();
+        for (Map<String, Object> each : values) {
+            all.putAll(each);
+        }
+        return Chart.set(all);
+    }
+
+    @Test
+    void aMirrorIsOptionalAndNeedsASource() {
+        assertThat(Chart.byDefault().names()).noneMatch(name -> name.contains("mirror"));
+        assertThatThrownBy(() -> Chart.set("mirror.enabled", true))
+                .hasMessageContaining("mirror.source is empty");
+
+        Chart chart = with(MIRROR, Map.of("networkPolicy.enabled", true));
+        assertThat(chart.get("Deployment", "t-mirror").container("args"))
+                .isEqualTo(List.of("mirror", "run", "--source", "old:9092"));
+        for (String policy : List.of("t-broker", "t-gateway")) {
+            assertThat(chart.get("NetworkPolicy", policy).text("spec", "ingress"))
+                    .contains("component=mirror");
+        }
+    }
+
+    @Test
+    void aSecuredMirrorTakesBothClustersCredentialsFromSecrets() {
+        assertThatThrownBy(() -> with(MIRROR, SECURED))
+                .hasMessageContaining("mirror.userSecretName is empty");
+
+        Manifest mirror =
+                with(
+                                MIRROR,
+                                SECURED,
+                                Map.of(
+                                        "mirror.userSecretName",
+                                        "ours",
+                                        "mirror.sourceSecretName",
+                                        "theirs"))
+                        .get("Deployment", "t-mirror");
+        assertThat(mirror.container("args", 5)).isEqualTo("/etc/taffrail/source/client.properties");
+        assertThat(mirror.container("volumeMounts", "source", "mountPath"))
+                .isEqualTo("/etc/taffrail/source");
+        assertThat(mirror.pod("volumes", "source", "secret", "secretName")).isEqualTo("theirs");
+        assertThat(mirror.container("env", "MIRROR_PASSWORD", "valueFrom", "secretKeyRef", "name"))
+                .isEqualTo("ours");
+        assertThat((String) mirror.container("command", 2)).contains("`escaped MIRROR_PASSWORD`");
+        assertThat((String) mirror.env("CLIENT_PROPERTIES")).contains("security.protocol=SASL_SSL");
+        assertThat(mirror.pod("volumes", "authority", "secret", "items"))
+                .hasToString("[{key=ca.crt, path=ca.crt}]");
+    }
+
+    @Test
+    void aSecuredBackupHasItsUserItsKeyAndItsVolume() {
+        Manifest schedule =
+                with(
+                                SECURED,
+                                Map.of(
+                                        "backup.enabled",
+                                        true,
+                                        "backup.target",
+                                        "file:///backups",
+                                        "backup.volume.persistentVolumeClaim.claimName",
+                                        "kept",
+                                        "backup.secretName",
+                                        "key",
+                                        "backup.userSecretName",
+                                        "ours"))
+                        .get("CronJob", "t-backup");
+        var job = new Manifest((Map<?, ?>) schedule.at("spec", "jobTemplate"));
+
+        assertThat(job.container("args"))
+                .isEqualTo(List.of("backup", "create", "file:///backups", "--keep", "7d"));
+        assertThat(job.container("envFrom", 0, "secretRef", "name")).isEqualTo("key");
+        assertThat(job.container("env", "BACKUP_USER", "valueFrom", "secretKeyRef", "name"))
+                .isEqualTo("ours");
+        assertThat(job.container("volumeMounts", "backups", "mountPath")).isEqualTo("/backups");
+        assertThat(job.container("volumeMounts", "authority", "mountPath"))
+                .isEqualTo("/etc/taffrail/tls");
+        assertThat(job.pod("volumes", "backups", "persistentVolumeClaim", "claimName"))
+                .isEqualTo("kept");
+    }
+}
