@@ -187,6 +187,19 @@ export interface Topic {
   /** "delete", "compact", both with a comma, or empty. */
   cleanupPolicy: string;
   worstLag: Maybe<{ group: string; records: string; seconds: Maybe<number> }>;
+  /** Present only while the topic is mirrored, and therefore read-only. */
+  mirror?: Maybe<Mirror>;
+}
+
+export interface MirrorLag {
+  lagRecords: Maybe<string>;
+  lagSeconds: Maybe<number>;
+}
+
+export interface Mirror extends MirrorLag {
+  source: string;
+  state: "unknown" | "stopped" | "problem" | "lagging" | "starting" | "running";
+  reportedMs: Maybe<number>;
 }
 
 export interface Paged<T> {
@@ -208,6 +221,8 @@ export interface Partition {
   replicaLag: Record<string, { records: Maybe<string>; seconds: Maybe<number> }>;
   /** Present only for a compacted topic whose leader reports it. */
   compaction?: Maybe<Compaction>;
+  /** Present only for a mirrored topic whose status is known. */
+  mirror?: Maybe<MirrorLag & { problem: Maybe<string> }>;
 }
 
 /** The compaction progress of the leader's log, excluding the active segment. */

@@ -1,4 +1,4 @@
-# Alerts about consumer groups, sockets and HTTP.
+# Alerts about consumer groups, mirrors, sockets and HTTP.
 groups:
   - name: taffrail-gateways
     rules:
@@ -17,6 +17,31 @@ groups:
         annotations:
           summary: "Group {{ $labels.group }} has no members and {{ $value }} unconsumed records"
           description: "Start its consumers, or delete the group if it is no longer needed."
+
+      - alert: TaffrailMirrorStopped
+        expr: sum by (cluster, namespace, release) (max by (cluster, namespace, release, topic) (taffrail_mirror_stopped)) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mirror of {{ $value }} topics has stopped"
+          description: "New records of the source are not copied. Start taffrail mirror run. If the source is lost, run taffrail mirror promote --force."
+
+      # A copy that has never caught up has a lag only in records.
+      - alert: TaffrailMirrorBehind
+        expr: count by (cluster, namespace, release) (max by (cluster, namespace, release, topic) ((taffrail_mirror_lag_seconds > 60) or (taffrail_mirror_lag_records unless taffrail_mirror_lag_seconds)) and on (cluster, namespace, release, topic) (taffrail_mirror_stopped < 1))
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mirror of {{ $value }} topics is more than a minute behind"
+          description: "A failover would lose these records. Run taffrail mirror status, and check the source, the network and the mirror's rate limit."
+
+      - alert: TaffrailMirrorProblem
+        expr: max by (cluster, namespace, release, topic) (taffrail_mirror_problems) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mirror of {{ $labels.topic }} reports a problem in {{ $value }} partitions"
+          description: "The copy may differ from its source. Run taffrail mirror status for the cause."
 
       - alert: TaffrailRebalancesOften
         expr: sum by (cluster, namespace, release, group) (increase(taffrail_group_rebalances_total[10m])) > 10

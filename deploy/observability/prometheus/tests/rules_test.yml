@@ -496,6 +496,37 @@ tests:
           - labels: 'ALERTS{alertname="TaffrailBackupOverdue", alertstate="firing", severity="warning", cluster="stopped"}'
             value: 1
 
+  - name: a mirror that has stopped is not also behind, and one that never caught up is
+    interval: 1m
+    input_series:
+      - {series: 'taffrail_mirror_stopped{cluster="stopped", topic="t", instance="a"}', values: "1x10"}
+      - {series: 'taffrail_mirror_stopped{cluster="stopped", topic="t", instance="b"}', values: "1x10"}
+      - {series: 'taffrail_mirror_lag_seconds{cluster="stopped", topic="t", instance="a"}', values: "100+60x10"}
+      - {series: 'taffrail_mirror_stopped{cluster="slow", topic="t"}', values: "0x10"}
+      - {series: 'taffrail_mirror_lag_seconds{cluster="slow", topic="t"}', values: "61x10"}
+      - {series: 'taffrail_mirror_stopped{cluster="first", topic="t"}', values: "0x10"}
+      - {series: 'taffrail_mirror_lag_records{cluster="first", topic="t"}', values: "9x10"}
+      - {series: 'taffrail_mirror_stopped{cluster="working", topic="t"}', values: "0x10"}
+      - {series: 'taffrail_mirror_lag_records{cluster="working", topic="t"}', values: "9x10"}
+      - {series: 'taffrail_mirror_lag_seconds{cluster="working", topic="t"}', values: "1x10"}
+      - {series: 'taffrail_mirror_problems{cluster="working", topic="t"}', values: "0x10"}
+      - {series: 'taffrail_mirror_problems{cluster="gap", topic="t"}', values: "2x10"}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 1m
+        exp_samples: []
+      - expr: ALERTS
+        eval_time: 8m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailMirrorStopped", alertstate="firing", severity="warning", cluster="stopped"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailMirrorBehind", alertstate="firing", severity="warning", cluster="slow"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailMirrorBehind", alertstate="firing", severity="warning", cluster="first"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailMirrorProblem", alertstate="firing", severity="warning", cluster="gap", topic="t"}'
+            value: 1
+
   - name: a certificate is reported in its last 30 days, until it is renewed
     interval: 1m
     input_series:

@@ -132,15 +132,17 @@ function changing(onEdit: (setting: Setting) => void): Column<Setting> {
     title: <span className="visually-hidden">Change</span>,
     width: "76px",
     numeric: true,
-    cell: (setting) => (
-      <Button
-        look="quiet"
-        className={styles.change}
-        onClick={() => onEdit(setting)}
-        aria-label={`Change ${setting.name}`}
-      >
-        Change
-      </Button>
-    ),
+    // Resetting mirror.in.progress would promote the topic without the checks of the command.
+    cell: (setting) =>
+      !setting.name.startsWith("mirror.") && (
+        <Button
+          look="quiet"
+          className={styles.change}
+          onClick={() => onEdit(setting)}
+          aria-label={`Change ${setting.name}`}
+        >
+          Change
+        </Button>
+      ),
   };
 }

@@ -7,6 +7,7 @@ import { type Column, type Sort, Table } from "../../design/Table";
 import { bytes, compareLong, grouped, plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { compactionWords, dirtyShare } from "./compaction";
+import { mirrorLag } from "./mirror";
 import { HEAT_WORDS, type Heat, heat, replicaRole, replicaWords, worstFollower, worstLagSeconds } from "./replicas";
 import styles from "./Topic.module.css";
 import { TopicRates } from "./TopicRates";
@@ -84,6 +85,7 @@ export function Partitions() {
           columns={columns(
             brokers,
             rows.some((row) => row.partition.compaction != null),
+            topic.mirror != null,
           )}
           count={rows.length}
           rowAt={(index) => rows[index]}
@@ -123,9 +125,24 @@ const COMPACTION: Column<Row> = {
     ),
 };
 
+const MIRROR: Column<Row> = {
+  key: "mirror",
+  title: "Mirror lag",
+  hint: "how far the copy is behind its source",
+  width: "minmax(200px, 2fr)",
+  cell: ({ partition: { mirror } }) =>
+    mirror?.problem == null ? (
+      mirror != null && mirrorLag(mirror)
+    ) : (
+      <span title={`${mirror.problem} Lag: ${mirrorLag(mirror)}`}>
+        <Status signal="warn">{mirror.problem}</Status>
+      </span>
+    ),
+};
+
 const ROLE_SIGNS = { leader: "L", isr: "✓", late: "↓", elr: "E", out: "✕", none: "" };
 
-function columns(brokers: number[], isCompacted: boolean): Column<Row>[] {
+function columns(brokers: number[], isCompacted: boolean, isMirrored: boolean): Column<Row>[] {
   return [
     { key: "id", title: "Partition", width: "78px", sortable: true, numeric: true, cell: ({ id }) => <b>{id}</b> },
     ...brokers.map((broker, place): Column<Row> => ({
@@ -160,6 +177,7 @@ function columns(brokers: number[], isCompacted: boolean): Column<Row>[] {
       sortable: true,
       cell: ({ partition }) => <FollowerLag partition={partition} />,
     },
+    ...(isMirrored ? [MIRROR] : []),
     {
       key: "start",
       title: "Start",

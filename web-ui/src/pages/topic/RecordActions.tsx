@@ -3,6 +3,7 @@ import { gatewayAddress } from "../../api/gateway";
 import type { StoredRecord } from "../../api/records";
 import { Button, Copy } from "../../design/Controls";
 import type { Formats, Place } from "./RecordView";
+import { useTopic } from "./TopicPage";
 
 const ProduceDialog = lazy(() =>
   import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })),
@@ -27,12 +28,13 @@ export function RecordActions({
   formats: Formats;
 }) {
   const [isProducing, setProducing] = useState(false);
+  const { mirror } = useTopic();
   return (
     <>
       <Copy text={linkOf(topic, place, formats)} look="plain">
         Copy link
       </Copy>
-      {record !== undefined && !topic.startsWith("__") && (
+      {record !== undefined && mirror == null && !topic.startsWith("__") && (
         <Button onClick={() => setProducing(true)}>Produce again</Button>
       )}
       <Suspense fallback={null}>

@@ -19,6 +19,7 @@ import { topicSignal } from "../topics/topicSignal";
 import { AddPartitions } from "./AddPartitions";
 import { compactionOf, compactionWords, dirtyShare } from "./compaction";
 import { kept } from "./kept";
+import { mirrorLag, mirrorSignal } from "./mirror";
 import { RecordCount } from "./RecordCount";
 import styles from "./Topic.module.css";
 
@@ -69,6 +70,8 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const [dialog, setDialog] = useState<"copy" | "csv" | "delete" | "grow" | "produce" | "purge" | null>(null);
   const compaction = compactionOf(Object.values(about.partitionsById));
   const may = (operation: string) => about.allowed?.includes(operation) !== false;
+  const { mirror } = about;
+  const mayChange = (operation: string) => mirror == null && may(operation);
   return (
     <>
       <PageHead
@@ -81,7 +84,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
         actions={
           !about.internal && (
             <div className={styles.actions}>
-              {may("WRITE") && (
+              {mayChange("WRITE") && (
                 <>
                   <Button onClick={() => setDialog("produce")}>Produce</Button>
                   <Button onClick={() => setDialog("csv")}>Import CSV</Button>
@@ -90,7 +93,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
                   </Link>
                 </>
               )}
-              {may("ALTER") && <Button onClick={() => setDialog("grow")}>Add partitions</Button>}
+              {mayChange("ALTER") && <Button onClick={() => setDialog("grow")}>Add partitions</Button>}
               {createsTopics && (
                 <Button
                   onClick={() => setDialog("copy")}
@@ -99,15 +102,15 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
                   Create similar
                 </Button>
               )}
+              {mayChange("DELETE") && (
+                <Button look="danger" onClick={() => setDialog("purge")}>
+                  Delete records
+                </Button>
+              )}
               {may("DELETE") && (
-                <>
-                  <Button look="danger" onClick={() => setDialog("purge")}>
-                    Delete records
-                  </Button>
-                  <Button look="danger" onClick={() => setDialog("delete")}>
-                    Delete topic
-                  </Button>
-                </>
+                <Button look="danger" onClick={() => setDialog("delete")}>
+                  Delete topic
+                </Button>
               )}
             </div>
           )
@@ -116,13 +119,22 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
       <div className={styles.facts} data-yields={showsRecords}>
         <p>
           {about.internal && <Tag>internal</Tag>}
+          {mirror != null && <Tag>mirrored</Tag>}
           <RecordCount topic={about} />
           <span>
             {plural(about.partitions, "partition")}, {plural(about.replicationFactor, "replica")} each
           </span>
-          <span>{kept(about)}</span>
+          <span>{mirror == null ? kept(about) : "read-only until taffrail mirror promote"}</span>
         </p>
         <Facts>
+          {mirror != null && (
+            <>
+              <Fact name="Mirror" title={`Source: ${mirror.source}`}>
+                <Status signal={mirrorSignal(mirror)}>{mirror.state}</Status>
+              </Fact>
+              <Fact name="Mirror lag">{mirrorLag(mirror)}</Fact>
+            </>
+          )}
           <Fact name="Records in">{perSecond(about.recordsInPerS)}</Fact>
           <Fact name="Bytes in">{bytesPerSecond(about.bytesInPerS)}</Fact>
           <Fact name="Size">{about.offline > 0 ? "unknown" : bytes(about.sizeBytes)}</Fact>

@@ -41,6 +41,7 @@ const COLUMNS: Column<Topic>[] = [
           {topic.name}
         </Link>
         {topic.internal && <Tag>internal</Tag>}
+        {topic.mirror != null && <Tag>mirrored</Tag>}
         {topic.cleanupPolicy.includes("compact") && <Tag>compact</Tag>}
       </span>
     ),

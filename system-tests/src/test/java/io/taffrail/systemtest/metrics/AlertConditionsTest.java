@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.systemtest.FreePorts;
 import io.taffrail.systemtest.FullMemory;
 import io.taffrail.systemtest.NodeProcess;
 import io.taffrail.systemtest.Program;
+import io.taffrail.systemtest.ScriptedMirror;
 import io.taffrail.systemtest.TaffrailCommand;
 import io.taffrail.systemtest.cluster.LocalCluster;
 import io.taffrail.systemtest.faults.EndedThreads;
@@ -249,6 +251,29 @@ class AlertConditionsTest {
         }
         awaitActive("GroupBehind", "GroupWithoutMembers");
         overviewSays("Group restless is rebalancing repeatedly");
+    }
+
+    @Test
+    @Order(5)
+    void mirrorsThatStopLagOrFindAGap() throws Exception {
+        try (var mirror =
+                new ScriptedMirror(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            mirror.createStatusTopic();
+            mirror.create("unreported", 1, Map.of());
+            mirror.create("slow", 1, Map.of());
+            var gap =
+                    new MirrorStatus.Problem(MirrorStatus.Problem.Kind.GAP, "Offsets are missing.");
+            repeatUntilActive(
+                    () ->
+                            mirror.report(
+                                    "slow",
+                                    System.currentTimeMillis(),
+                                    new MirrorStatus.Partition(9, 1, 0, 0, 0, gap)),
+                    "MirrorStopped",
+                    "MirrorBehind",
+                    "MirrorProblem");
+        }
+        cluster.admin().deleteTopics(List.of("unreported", "slow")).all().get();
     }
 
     @Test

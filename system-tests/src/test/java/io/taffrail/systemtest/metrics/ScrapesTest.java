@@ -3,8 +3,10 @@ package io.taffrail.systemtest.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.systemtest.Node;
 import io.taffrail.systemtest.Program;
+import io.taffrail.systemtest.ScriptedMirror;
 import io.taffrail.systemtest.TaffrailCommand;
 import io.taffrail.systemtest.clients.ServicesInProcess;
 import java.io.IOException;
@@ -86,6 +88,15 @@ class ScrapesTest {
                         "create",
                         "file://" + directory.resolve("backups"));
         assertThat(backup.exitCode()).as(backup.output()).isZero();
+        try (var mirror =
+                new ScriptedMirror(Map.of("bootstrap.servers", services.bootstrapServers()))) {
+            mirror.createStatusTopic();
+            mirror.create("mirrored", 1, Map.of());
+            // This report stays current for the whole test.
+            long laterMs = System.currentTimeMillis() + 3_600_000;
+            mirror.report(
+                    "mirrored", laterMs, new MirrorStatus.Partition(0, 0, laterMs, 0, 0, null));
+        }
         use(Node.shared().bootstrapServers(), 1);
         Program.shell("curl -s -d x http://" + gateway() + "/topics/measured/records");
         // Some JVM metrics appear only after the first garbage collection.

@@ -8,6 +8,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that mark a topic as a copy of another cluster's (docs/formats/mirror.md). */
@@ -45,6 +46,13 @@ public final class MirrorConfigs {
 
     public static boolean isMirrored(Map<String, String> overrides) {
         return Boolean.parseBoolean(overrides.getOrDefault(IN_PROGRESS, "").strip());
+    }
+
+    /** The overrides that describe the topic itself, and that a copy of its definition may have. */
+    public static Map<String, String> without(Map<String, String> overrides) {
+        var others = new TreeMap<>(overrides);
+        others.keySet().removeAll(NAMES);
+        return others;
     }
 
     /** Why only the mirror can change the topic's records or partitions; null if not mirrored. */

@@ -182,7 +182,11 @@ public enum ErrorCode {
     /** Whether a batch may be in the log although its produce request failed with this error. */
     public boolean mayHaveAppended() {
         return switch (this) {
-            case LEADER_NOT_AVAILABLE, NOT_ENOUGH_REPLICAS, TOPIC_AUTHORIZATION_FAILED -> false;
+            case LEADER_NOT_AVAILABLE,
+                    NOT_ENOUGH_REPLICAS,
+                    TOPIC_AUTHORIZATION_FAILED,
+                    POLICY_VIOLATION ->
+                    false;
             default -> !isInvalidBatch() && !isProducerMismatch();
         };
     }

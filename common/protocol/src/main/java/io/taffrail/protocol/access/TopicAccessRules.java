@@ -7,8 +7,10 @@ import static io.taffrail.kernel.access.Operation.DESCRIBE;
 import static io.taffrail.kernel.access.Operation.DESCRIBE_CONFIGS;
 
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.config.MirrorConfigs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -162,10 +164,15 @@ final class TopicAccessRules {
         var request = context.request(CreatePartitionsRequestData.class);
         AuthorizedParts<CreatePartitionsTopic> topics =
                 AuthorizedParts.of(
-                        request.topics(), topic -> context.allowsTopic(ALTER, topic.name()));
+                        request.topics(), topic -> growthDenial(context, topic.name()) == null);
         if (topics == null) {
             return AuthorizationResult.ALLOWED;
         }
+        List<CreatePartitionsTopicResult> denials =
+                topics.rejected().stream()
+                        .map(topic -> growthDenial(context, topic.name()))
+                        .filter(Objects::nonNull)
+                        .toList();
         topics.removeDeniedFrom(request.topics());
         return AuthorizationResult.amended(
                 topics.hasAllowed(),
@@ -173,18 +180,22 @@ final class TopicAccessRules {
                 new CreatePartitionsResponseData(),
                 response -> {
                     var all = new ArrayList<>(response.results());
-                    topics.rejected()
-                            .forEach(topic ->
-                                    all.add(
-                                            new CreatePartitionsTopicResult()
-                                                    .setName(topic.name())
-                                                    .setErrorCode(DENIED)
-                                                    .setErrorMessage(
-                                                            context.denialMessage(
-                                                                    ALTER,
-                                                                    ResourceKind.TOPIC,
-                                                                    topic.name()))));
+                    all.addAll(denials);
                     return response.setResults(all);
                 });
+    }
+
+    private static @Nullable CreatePartitionsTopicResult growthDenial(
+            AuthorizationContext context, String topic) {
+        var result = new CreatePartitionsTopicResult().setName(topic);
+        if (!context.allowsTopic(ALTER, topic)) {
+            return result.setErrorCode(DENIED)
+                    .setErrorMessage(context.denialMessage(ALTER, ResourceKind.TOPIC, topic));
+        }
+        // The mirror, which is a super user, adds the partitions that the source has.
+        return MirrorConfigs.isMirrored(context.image(), topic) && !context.access().isUnlimited()
+                ? result.setErrorCode(Errors.POLICY_VIOLATION.code())
+                        .setErrorMessage(MirrorConfigs.readOnly(topic).message())
+                : null;
     }
 }

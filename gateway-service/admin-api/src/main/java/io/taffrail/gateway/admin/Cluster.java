@@ -24,6 +24,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -338,5 +339,13 @@ public final class Cluster {
 
     static ProblemException invalid(String detail) {
         return new ProblemException(Problem.badRequest(detail));
+    }
+
+    /** The mirror does not use this API, so even a super user is rejected. */
+    void requireNotMirrored(String topic) {
+        Rejection rejection = MirrorConfigs.writeRejection(image(), topic);
+        if (rejection != null) {
+            throw new ProblemException(problem(rejection));
+        }
     }
 }

@@ -64,7 +64,7 @@ public final class RecordDeletionController {
                 @ApiResponse(
                         responseCode = "400",
                         description =
-                                "The position is invalid, or the topic is compacted or internal."),
+                                "The position is invalid, or the topic is compacted, mirrored or internal."),
                 @ApiResponse(
                         responseCode = "404",
                         description = "The topic or partition does not exist.")
@@ -122,6 +122,7 @@ public final class RecordDeletionController {
                                             + name
                                             + " cannot be deleted. Lower its retention.ms instead."));
         }
+        cluster.requireNotMirrored(name);
         PurgePlan.rejection(name, cluster.configs().topicList(name, TopicConfigs.CLEANUP_POLICY))
                 .ifPresent(rejection -> {
                     throw Cluster.rejected(ErrorCode.POLICY_VIOLATION, rejection);

@@ -119,6 +119,9 @@ public final class TopicsController {
         }
         TopicImage before = cluster.topic(clusterId, name);
         boolean isChanged = before.partitions().size() != count;
+        if (isChanged) {
+            cluster.requireNotMirrored(name);
+        }
         PlanRequest.of(request)
                 .confirm(
                         () ->

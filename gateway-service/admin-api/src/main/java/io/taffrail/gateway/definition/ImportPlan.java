@@ -2,6 +2,7 @@ package io.taffrail.gateway.definition;
 
 import io.taffrail.gateway.definition.TopicChange.Difference;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CanaryTopic;
@@ -172,6 +173,10 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                                         + " Partitions can only be added.")
                                 .formatted(topic.name(), partitions, topic.partitions()));
             }
+            Rejection readOnly = MirrorConfigs.writeRejection(image, topic.name());
+            if (readOnly != null && topic.partitions() != null && topic.partitions() > partitions) {
+                addError(topic, PARTITIONS, readOnly.message());
+            }
             int replicas = TopicDefinition.replicas(existing);
             if (topic.replicas() != null && topic.replicas() != replicas) {
                 addError(
@@ -200,7 +205,8 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                 differences.add(
                         new Difference(PARTITIONS, text(partitions), text(topic.partitions())));
             }
-            Map<String, String> own = image.configs(ConfigResource.topic(topic.name()));
+            Map<String, String> own =
+                    MirrorConfigs.without(image.configs(ConfigResource.topic(topic.name())));
             Map<String, String> after = topic.settings() == null ? own : topic.settings();
             var names = new TreeSet<>(own.keySet());
             names.addAll(after.keySet());

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.definition;
 
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param partitions the partition count; null keeps the current count, or uses the cluster default
  *     for a new topic
  * @param replicas the replication factor; null as for partitions
- * @param settings all of the topic's overrides; null keeps the current ones
+ * @param settings all of the topic's overrides, except those of a mirror, so that an import neither
+ *     promotes a topic nor creates a mirrored one; null keeps the current ones
  * @param lines its location in the file
  */
 public record TopicDefinition(
@@ -44,7 +45,10 @@ public record TopicDefinition(
     }
 
     public TopicDefinition {
-        settings = settings == null ? null : Collections.unmodifiableMap(new TreeMap<>(settings));
+        settings =
+                settings == null
+                        ? null
+                        : Collections.unmodifiableMap(MirrorConfigs.without(settings));
     }
 
     /** The current definition of the topic. */

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.app;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.app.RecordsConfiguration.EndpointSchemas;
@@ -41,6 +42,8 @@ import io.taffrail.gateway.dashboard.sql.Statements;
 import io.taffrail.gateway.dashboard.trace.RecordTracer;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.memory.MemoryBudget;
+import io.taffrail.gateway.mirror.MirrorMonitor;
+import io.taffrail.gateway.mirror.MirrorSeries;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
@@ -117,12 +120,15 @@ class DashboardViewsConfiguration {
             TransactionDirectory transactions,
             GroupLags lags,
             OtherProblems others,
+            MeterRegistry meters,
             GatewayTime time) {
+        var series = new MirrorSeries(meters, config.lags().partitionsMax());
         return new Dashboard(
                 new Dashboard.Sources(
                         metadata, reader, operations, groups, brokers, history, transactions),
                 lags,
                 others,
+                new MirrorMonitor(metadata, reader, series, time.clock()),
                 config.lags().partitionsMax(),
                 config.lags().readsMax(),
                 config.listensOn(),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * last round's value for the next scrape, and is removed when a round does not set it. One round at
  * a time.
  */
-final class SeriesTable {
+public final class SeriesTable {
 
     private final MeterRegistry registry;
     private final Map<Key, Series> known = new HashMap<>();
@@ -33,15 +33,15 @@ final class SeriesTable {
         }
     }
 
-    SeriesTable(MeterRegistry registry) {
+    public SeriesTable(MeterRegistry registry) {
         this.registry = registry;
     }
 
-    void begin() {
+    public void begin() {
         round++;
     }
 
-    void gauge(String name, String description, Tags tags, double value) {
+    public void gauge(String name, String description, Tags tags, double value) {
         Series series = known.get(new Key(name, tags));
         if (series == null) {
             series = add(name, tags, value);
@@ -84,7 +84,7 @@ final class SeriesTable {
     }
 
     /** Removes the series that were not set since the round began. */
-    void end() {
+    public void end() {
         for (Iterator<Series> each = known.values().iterator(); each.hasNext(); ) {
             Series series = each.next();
             if (series.round != round) {

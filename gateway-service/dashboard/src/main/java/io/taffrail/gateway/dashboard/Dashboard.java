@@ -17,6 +17,7 @@ import io.taffrail.gateway.dashboard.EventViews.EventPage;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore;
 import io.taffrail.gateway.dashboard.series.TimeSeriesStore.SeriesView;
 import io.taffrail.gateway.lag.GroupLags;
+import io.taffrail.gateway.mirror.MirrorMonitor;
 import io.taffrail.kernel.Release;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -70,6 +71,7 @@ public final class Dashboard {
     private final TransactionLookup transactions;
     private final HangingTransactions hanging;
     private final OtherProblems others;
+    private final MirrorMonitor mirrors;
     private final int partitionsMax;
     private final OpenListeners.Bound listensOn;
     private final TimeSeriesStore store = new TimeSeriesStore();
@@ -101,12 +103,14 @@ public final class Dashboard {
             Sources sources,
             GroupLags lags,
             OtherProblems others,
+            MirrorMonitor mirrors,
             int partitionsMax,
             int readsMax,
             OpenListeners.Bound listensOn,
             Clock clock) {
         this.listensOn = listensOn;
         this.others = others;
+        this.mirrors = mirrors;
         this.metadata = sources.metadata();
         this.history = sources.history();
         this.clock = clock;
@@ -130,6 +134,7 @@ public final class Dashboard {
     /** Called once a second by one thread; never blocks. */
     public void tick() {
         brokers.tick();
+        mirrors.tick();
         var _ = groups.notOlderThan(UNWATCHED_GROUPS_AGE_MS);
         if (isRecording.compareAndSet(false, true)) {
             Thread.ofVirtual().name("series").start(this::record);
@@ -381,7 +386,7 @@ public final class Dashboard {
                 seen,
                 snapshot,
                 hanging.last(),
-                others.last(),
+                others.last().and(mirrors.last().alerts()),
                 others.thresholds(),
                 clock.nowMs());
     }
@@ -391,7 +396,8 @@ public final class Dashboard {
                 now,
                 EffectiveConfigs.ofCluster(now.image()),
                 brokers.topics(),
-                snapshot == null ? Map.of() : snapshot.worstOfTopic());
+                snapshot == null ? Map.of() : snapshot.worstOfTopic(),
+                mirrors.last().topics());
     }
 
     private ImageTally tally() {

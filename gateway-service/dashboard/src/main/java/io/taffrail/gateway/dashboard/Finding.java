@@ -32,6 +32,9 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
         SETTINGS_DIFFER("warn"),
         RESTORE_UNFINISHED("warn"),
         RETENTION_PAUSED("warn"),
+        MIRROR_STOPPED("warn"),
+        MIRROR_PROBLEM("warn"),
+        MIRROR_LAG("warn"),
         BACKUP_OVERDUE("warn"),
         CERTIFICATE_EXPIRES("warn"),
         CONNECT_UNREACHABLE("warn"),
@@ -86,6 +89,7 @@ record Finding(Impact impact, String key, String brief, Problem problem) {
                     case GROUP_LAG -> "group";
                     case QUEUE_LAG -> "queues";
                     case CERTIFICATE_EXPIRES -> "brokers";
+                    case MIRROR_STOPPED, MIRROR_PROBLEM, MIRROR_LAG -> "topic";
                     default -> "connectors";
                 };
         String what = alert.summary();

@@ -24,6 +24,7 @@ public final class TopicPageViews {
      *     the policy
      * @param retentionBytes per partition; -1 if unlimited
      * @param cleanupPolicy such as {@code delete} or {@code compact,delete}; empty for neither
+     * @param mirror null unless the topic is mirrored
      */
     public record Topic(
             String name,
@@ -39,7 +40,8 @@ public final class TopicPageViews {
             long retentionMs,
             long retentionBytes,
             String cleanupPolicy,
-            @Nullable TopicLag worstLag) {}
+            @Nullable TopicLag worstLag,
+            MirrorViews.@Nullable Mirror mirror) {}
 
     /**
      * @param seconds null if unknown
@@ -67,6 +69,7 @@ public final class TopicPageViews {
             long retentionBytes,
             String cleanupPolicy,
             @Nullable TopicLag worstLag,
+            MirrorViews.@Nullable Mirror mirror,
             Map<Integer, Partition> partitionsById,
             Map<String, Reader> groups,
             boolean groupsComplete,
@@ -93,6 +96,7 @@ public final class TopicPageViews {
                     topic.retentionBytes(),
                     topic.cleanupPolicy(),
                     topic.worstLag(),
+                    topic.mirror(),
                     partitions,
                     groups,
                     groupsComplete,
@@ -106,6 +110,7 @@ public final class TopicPageViews {
      * @param sizeBytes the size of the leader's log; null while the log is closed
      * @param replicaLag the lag of each follower that the leader reported
      * @param compaction null if the topic is not compacted, or the leader does not report it
+     * @param mirror null unless the topic is mirrored, and its status can be read
      */
     public record Partition(
             @Nullable Integer leader,
@@ -118,7 +123,8 @@ public final class TopicPageViews {
             @Nullable String endOffset,
             @Nullable Long sizeBytes,
             Map<Integer, ReplicaLag> replicaLag,
-            @Nullable Compaction compaction) {}
+            @Nullable Compaction compaction,
+            MirrorViews.@Nullable Copy mirror) {}
 
     /**
      * The compaction progress of the leader's log, excluding the active segment.

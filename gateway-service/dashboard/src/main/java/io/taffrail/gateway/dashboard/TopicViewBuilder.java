@@ -11,8 +11,10 @@ import io.taffrail.gateway.dashboard.TopicPageViews.TopicDetail;
 import io.taffrail.gateway.dashboard.TopicPageViews.TopicLag;
 import io.taffrail.gateway.dashboard.TopicPageViews.TopicPage;
 import io.taffrail.gateway.lag.Lag;
+import io.taffrail.gateway.mirror.MirroredTopic;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -37,7 +39,8 @@ record TopicViewBuilder(
         ImageTally tally,
         EffectiveConfigs configs,
         Map<String, TopicSample> samples,
-        Map<String, TopicLag> worst) {
+        Map<String, TopicLag> worst,
+        Map<String, MirroredTopic> mirrored) {
 
     private static final long UNLIMITED = -1;
 
@@ -108,7 +111,11 @@ record TopicViewBuilder(
                 isDeleted ? configs.topicLong(name, TopicConfigs.RETENTION_MS) : UNLIMITED,
                 isDeleted ? configs.topicLong(name, TopicConfigs.RETENTION_BYTES) : UNLIMITED,
                 configs.topicText(name, TopicConfigs.CLEANUP_POLICY),
-                worst.get(name));
+                worst.get(name),
+                MirrorConfigs.isMirrored(tally.image(), name)
+                        ? MirrorViews.Mirror.of(
+                                configs.topicText(name, MirrorConfigs.SOURCE), mirrored.get(name))
+                        : null);
     }
 
     /**
@@ -127,6 +134,8 @@ record TopicViewBuilder(
             Map<String, List<Lag>> readers,
             GroupSnapshot groups,
             Access access) {
+        Topic summary = topic(topic);
+        MirroredTopic copy = summary.mirror() == null ? null : mirrored.get(topic.name());
         Map<Integer, Partition> partitions = new TreeMap<>();
         for (PartitionImage image : topic.partitions()) {
             int number = image.partition();
@@ -150,13 +159,14 @@ record TopicViewBuilder(
                                     : text(end),
                             leader == null ? null : leader.sizeBytes(),
                             leader == null ? Map.of() : lags(leader),
-                            Compaction.of(compacted.get(number))));
+                            Compaction.of(compacted.get(number)),
+                            copy == null ? null : MirrorViews.Copy.of(copy, number)));
         }
         Map<String, Reader> groupViews = new TreeMap<>();
         readers.forEach((name, lags) ->
                 groupViews.put(name, reader(groups, name, lags, topic.partitions().size())));
         return TopicDetail.of(
-                topic(topic),
+                summary,
                 partitions,
                 groupViews,
                 groups.isComplete() && tally.trouble(topic.name()).offline() == 0,

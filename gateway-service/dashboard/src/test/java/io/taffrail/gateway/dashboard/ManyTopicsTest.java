@@ -53,7 +53,11 @@ class ManyTopicsTest {
         lags.put("topic-00043", new TopicLag("billing", "9", null));
         views =
                 new TopicViewBuilder(
-                        ImageTally.of(image), EffectiveConfigs.ofCluster(image), samples, lags);
+                        ImageTally.of(image),
+                        EffectiveConfigs.ofCluster(image),
+                        samples,
+                        lags,
+                        Map.of());
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -61,6 +62,7 @@ public final class TopicDirectory {
             int recordBytesMax,
             int minInSyncReplicas,
             boolean isCompacted,
+            boolean isMirrored,
             boolean hasOwnTimes,
             long olderMaxMs,
             long newerMaxMs,
@@ -116,7 +118,9 @@ public final class TopicDirectory {
         }
         TopicImage topic = metadata.image().topic(name);
         if (topic != null) {
-            return CallResult.of(topic);
+            return rules(name).isMirrored()
+                    ? CallResult.failure(MirrorConfigs.readOnly(name))
+                    : CallResult.of(topic);
         }
         Optional<String> ofName = TopicNames.violation(name);
         if (ofName.isPresent()) {
@@ -215,6 +219,7 @@ public final class TopicDirectory {
                             now.configs()
                                     .topicList(topic, TopicConfigs.CLEANUP_POLICY)
                                     .contains("compact"),
+                            MirrorConfigs.isMirrored(now.image(), topic),
                             now.configs()
                                     .topicText(topic, TopicConfigs.MESSAGE_TIMESTAMP_TYPE)
                                     .equals("CreateTime"),

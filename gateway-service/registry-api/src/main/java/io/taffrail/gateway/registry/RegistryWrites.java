@@ -45,7 +45,7 @@ final class RegistryWrites {
 
     private boolean isWriting;
 
-    /** The maximum number of changes in the next batch; 1 after a batch that was too large. */
+    /** The maximum number of changes in the next batch; 1 after a batch was rejected. */
     private int changesMax = Integer.MAX_VALUE;
 
     /**
@@ -211,12 +211,16 @@ final class RegistryWrites {
         boolean isTooLarge =
                 why.reason() == ErrorCode.MESSAGE_TOO_LARGE
                         || why.reason() == ErrorCode.RECORD_LIST_TOO_LARGE;
-        if (isTooLarge && batch.changes.size() > 1) {
+        // A change that writes nothing, such as registering a known schema, must still succeed.
+        boolean isMirrored = why.reason() == ErrorCode.POLICY_VIOLATION;
+        if ((isTooLarge || isMirrored) && batch.changes.size() > 1) {
             changesMax = 1;
             decideAgain(batch);
         } else if (isTooLarge) {
             changesMax = Integer.MAX_VALUE;
             reject(batch, RegistryException.tooLarge(why.message()));
+        } else if (isMirrored) {
+            reject(batch, RegistryException.notPermitted(why.message()));
         } else if (why.reason().isRetriable()) {
             sendLater(batch, attempt);
         } else {
