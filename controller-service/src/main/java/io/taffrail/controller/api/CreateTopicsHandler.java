@@ -4,10 +4,12 @@ import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.CreatedTopic;
 import io.taffrail.controller.command.CommandReply.Rejected;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
+import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.MirrorConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -110,6 +112,11 @@ final class CreateTopicsHandler implements ApiHandler {
                         config.name());
             }
             configs.put(config.name(), TopicConfigs.all().canonical(config.name(), config.value()));
+        }
+        // A backup of a standby cluster has these settings, but no mirror writes its restored
+        // topics.
+        if (configs.containsKey(BackupConfigs.IN_PROGRESS)) {
+            configs.keySet().removeAll(MirrorConfigs.NAMES);
         }
         var absent = CreationDefaults.of(topic.name(), configs, effective, proposer.image());
         absent.configs().forEach(configs::putIfAbsent);

@@ -15,10 +15,12 @@ import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.GapBatch;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.UpOptions;
+import io.taffrail.systemtest.Node;
 import io.taffrail.systemtest.Program;
 import io.taffrail.systemtest.ScriptedMirror;
 import io.taffrail.systemtest.SecuredNode;
 import io.taffrail.systemtest.TaffrailCommand;
+import io.taffrail.systemtest.clients.ServicesInProcess;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -32,12 +34,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -482,6 +487,82 @@ class MirroredTopicTest {
     }
 
     @Test
+    void aBackupOfTheStandbyRestoresWritableTopics() throws Exception {
+        String backups = "file://" + directory.resolve("backups");
+        mirror.report("prices", 0, Partition.NOT_KNOWN);
+        Program backup =
+                TaffrailCommand.run("-b", node.bootstrapServers(), "backup", "create", backups);
+        assertThat(backup.exitCode()).as(backup.output()).isZero();
+
+        try (Standalone other = Node.up(directory.resolve("restored"))) {
+            Program restore =
+                    TaffrailCommand.run("-b", other.bootstrapServers(), "restore", backups);
+            assertThat(restore.exitCode()).as(restore.output()).isZero();
+            String table = other.httpUrl() + "/topics/prices/table/";
+            soon().untilAsserted(() ->
+                    assertThat(Program.run("curl", "-s", table + "b").output()).contains("second"));
+            assertThat(Program.run("curl", "-s", "-XPUT", "-dx", table + "c").output())
+                    .contains("\"offset\":1007");
+        }
+    }
+
+    @Test
+    void aFollowerCatchesUpAndThenLeads() throws Exception {
+        try (var services =
+                        new ServicesInProcess(directory.resolve("replicated")).broker().broker();
+                Admin cluster = services.admin()) {
+            var partition = new TopicPartition("t", 0);
+            Map<String, String> settings =
+                    Map.of(
+                            MirrorConfigs.IN_PROGRESS,
+                            "true",
+                            "retention.ms",
+                            "1",
+                            "max.message.bytes",
+                            "100");
+            cluster.createTopics(
+                            List.of(new NewTopic("t", Map.of(0, List.of(1, 2))).configs(settings)))
+                    .all()
+                    .get();
+            services.stopLast();
+            var first =
+                    new RestoringClient(
+                            Integer.parseInt(services.bootstrapServers().split(":")[1]));
+            ByteBuffer batches = joined(RECORDS, batch(1_007, 8_000, "large", "x".repeat(3 << 20)));
+            soon().until(() -> first.send("t", batches).equals(List.of(Errors.NONE)));
+            cluster.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(1_003)))
+                    .all()
+                    .get();
+
+            services.restartLastBroker();
+            soon().until(() -> cluster.describeCluster().nodes().get().size() == 2);
+            cluster.alterPartitionReassignments(
+                            Map.of(
+                                    partition,
+                                    Optional.of(new NewPartitionReassignment(List.of(2)))))
+                    .all()
+                    .get();
+            soon().until(() ->
+                    cluster.listPartitionReassignments().reassignments().get().isEmpty());
+
+            assertThat(read(services.bootstrapServers(), partition))
+                    .containsExactly("1005 7000 b", "1007 8000 large");
+            try (var producer =
+                    new KafkaProducer<>(
+                            Map.of(
+                                    "bootstrap.servers",
+                                    services.bootstrapServers(),
+                                    "enable.idempotence",
+                                    false),
+                            new StringSerializer(),
+                            new StringSerializer())) {
+                assertThatThrownBy(producer.send(new ProducerRecord<>("t", "x"))::get)
+                        .hasCauseInstanceOf(PolicyViolationException.class);
+            }
+        }
+    }
+
+    @Test
     void theStatusTopicIsInternalAndProtected() throws Exception {
         assertThat(admin.listTopics().names().get()).doesNotContain(MirrorStatus.TOPIC);
         assertThatThrownBy(admin.deleteTopics(List.of(MirrorStatus.TOPIC)).all()::get)
@@ -574,18 +655,22 @@ class MirroredTopicTest {
         return admin.listOffsets(Map.of(partition, spec)).partitionResult(partition).get().offset();
     }
 
-    /** The offset, timestamp and key of each committed record. */
     private static List<String> read(String topic, int number) {
-        var partition = new TopicPartition(topic, number);
+        return read(node.bootstrapServers(), new TopicPartition(topic, number));
+    }
+
+    /** The offset, timestamp and key of each committed record. */
+    private static List<String> read(String brokers, TopicPartition partition) {
         List<String> records = new ArrayList<>();
         try (var consumer =
                 new KafkaConsumer<>(
-                        connection(
-                                Map.of(
-                                        "isolation.level",
-                                        "read_committed",
-                                        "fetch.max.wait.ms",
-                                        10)),
+                        Map.of(
+                                "bootstrap.servers",
+                                brokers,
+                                "isolation.level",
+                                "read_committed",
+                                "fetch.max.wait.ms",
+                                10),
                         new StringDeserializer(),
                         new StringDeserializer())) {
             consumer.assign(List.of(partition));

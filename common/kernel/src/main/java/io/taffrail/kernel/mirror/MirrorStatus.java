@@ -71,8 +71,9 @@ public record MirrorStatus(long reportedMs, List<Partition> partitions) {
 
     /**
      * @param text a sentence for the operator; shortened, so that the status fits into a record
+     * @param sinceMs when it was found, or unknown
      */
-    public record Problem(Kind kind, String text) {
+    public record Problem(Kind kind, String text, long sinceMs) {
 
         private static final int TEXT_LENGTH_MAX = 500;
 
@@ -83,6 +84,10 @@ public record MirrorStatus(long reportedMs, List<Partition> partitions) {
             DIVERGENCE,
             SOURCE_RECREATED,
             SOURCE_DELETED
+        }
+
+        public Problem(Kind kind, String text) {
+            this(kind, text, UNKNOWN);
         }
 
         public Problem {
@@ -163,6 +168,7 @@ public record MirrorStatus(long reportedMs, List<Partition> partitions) {
         if (problem != null) {
             out.u8(List.of(Problem.Kind.values()).indexOf(problem.kind()));
             out.text(problem.text());
+            out.number(problem.sinceMs());
         }
     }
 
@@ -190,7 +196,7 @@ public record MirrorStatus(long reportedMs, List<Partition> partitions) {
                 in.number(),
                 in.integer(),
                 in.integer(),
-                in.bool() ? new Problem(kind(in.u8()), in.text()) : null);
+                in.bool() ? new Problem(kind(in.u8()), in.text(), in.number()) : null);
     }
 
     private static Problem.Kind kind(int position) {

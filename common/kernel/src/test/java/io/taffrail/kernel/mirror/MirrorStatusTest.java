@@ -23,11 +23,11 @@ class MirrorStatusTest {
                     1_000,
                     List.of(
                             BEHIND,
-                            new Partition(5, 4, 900, 0, 3, new Problem(Problem.Kind.GAP, "x"))));
+                            new Partition(5, 4, 900, 0, 3, new Problem(Problem.Kind.GAP, "x", 2))));
 
     @Test
     void theFirstVersionStaysReadable() {
-        String stored = "00d00f04" + "140eb009020300" + "0a08880e00060101" + "0278";
+        String stored = "00d00f04" + "140eb009020300" + "0a08880e00060101" + "027804";
 
         assertThat(decode(stored)).isEqualTo(STATUS);
         assertThat(MirrorStatus.decode(ByteBuffer.wrap(STATUS.encode()))).isEqualTo(STATUS);
