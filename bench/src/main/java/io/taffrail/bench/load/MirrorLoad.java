@@ -1,7 +1,6 @@
 package io.taffrail.bench.load;
 
 import io.taffrail.bench.LoadOptions;
-import io.taffrail.kernel.runtime.Clock;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +25,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * Observes a copy from outside, whichever program makes it.
  *
  * <ul>
- *   <li>{@code await} prints {@code ready}, and then when the target had its first and its last
- *       record: {@code first_ms=… last_ms=…}.
+ *   <li>{@code await} prints {@code ready}, and then the time from there, and from the first
+ *       record, until the target had all records: {@code total_ms=… copy_ms=…}.
  *   <li>{@code steady} writes to the source at a fixed rate, and measures from the time at which a
  *       record was due until a consumer of the target has it: {@code p50_ms=… p99_ms=… max_ms=…}.
  *   <li>{@code write} sends one record to each partition of the target, and fails unless it gets
@@ -86,17 +85,20 @@ public final class MirrorLoad {
         try (Admin admin = Admin.create(connection("target"))) {
             admin.describeCluster().clusterId().get();
             System.out.println("ready");
+            long readyNs = System.nanoTime();
             awaitTopic(admin);
-            long firstMs = -1;
+            long firstNs = readyNs;
             long progressNs = System.nanoTime();
             for (long copied = 0; copied < records; LockSupport.parkNanos(CHECK_INTERVAL_NS)) {
                 long now = ends(admin).values().stream().mapToLong(Long::longValue).sum();
-                firstMs = firstMs < 0 && now > 0 ? Clock.system().nowMs() : firstMs;
+                firstNs = copied == 0 ? System.nanoTime() : firstNs;
                 progressNs = now > copied ? System.nanoTime() : progressNs;
                 requireProgress(progressNs, now + " of " + records + " records were copied");
                 copied = now;
             }
-            System.out.printf("first_ms=%d last_ms=%d%n", firstMs, Clock.system().nowMs());
+            System.out.printf(
+                    "total_ms=%d copy_ms=%d%n",
+                    (progressNs - readyNs) / 1_000_000, (progressNs - firstNs) / 1_000_000);
         }
     }
 
