@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 /**
  * Makes the logs of a directory durable, so that loops never wait for a disk. The committer writes
  * all waiting tails to the {@link Journal} while the next ones accumulate. Logs that need their own
- * files synced run in parallel, and do not delay the journal.
+ * files synced run in parallel, and do not delay the journal. So does a <em>bulk group</em>: large
+ * tails that are synced in place and together, and thus written only once.
  *
  * <p>This class makes the decisions. A subclass only provides the threads ({@link ThreadedCommit}),
  * or the events of a simulation.
@@ -39,6 +40,10 @@ public abstract class GroupCommit implements LogSyncs {
     // Guarded by this.
     private List<Sync> waiting = new ArrayList<>();
     private final Set<Loop> aboutToWake = new HashSet<>();
+    private int bulkGroups;
+
+    /** The logs that accumulate the next bulk group. Their syncs have not begun. */
+    private final Map<PartitionLog, Postponed> postponed = new LinkedHashMap<>();
 
     /**
      * Written under the lock: a sync that started after the threads had stopped would never run.
@@ -46,6 +51,10 @@ public abstract class GroupCommit implements LogSyncs {
     private volatile boolean closed;
 
     private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
+
+    private record Postponed(Loop loop, Runnable onSynced) {}
+
+    private record FollowUp(Loop loop, Runnable action) {}
 
     /**
      * @param observer receives the duration of each sync
@@ -72,6 +81,14 @@ public abstract class GroupCommit implements LogSyncs {
 
     @Override
     public synchronized void request(PartitionLog log, Loop loop, Runnable onSynced) {
+        if (bulkGroups > 0 && plan.isBulk(log.unsyncedTailBytes())) {
+            postponed.put(log, new Postponed(loop, onSynced));
+        } else {
+            begin(log, loop, onSynced);
+        }
+    }
+
+    private synchronized void begin(PartitionLog log, Loop loop, Runnable onSynced) {
         // After this is closed, closing a log makes it durable.
         SyncTask task = closed ? null : log.beginSync();
         if (task == null) {
@@ -115,8 +132,51 @@ public abstract class GroupCommit implements LogSyncs {
      */
     protected final boolean commitWaiting() {
         List<Sync> syncs = takeWaiting();
+        if (syncs.isEmpty()) {
+            return false;
+        }
+        List<Sync> bulk = plan.bulkGroup(syncs, Sync::task);
+        if (!bulk.isEmpty()) {
+            syncInPlace(bulk);
+            syncs.removeAll(Set.copyOf(bulk));
+        }
         plan.frames(syncs, Sync::task).forEach(this::commit);
-        return !syncs.isEmpty();
+        return true;
+    }
+
+    /** Simultaneous syncs share the disk's cache flushes and the file system's commits. */
+    private void syncInPlace(List<Sync> group) {
+        synchronized (this) {
+            bulkGroups++;
+        }
+        var followUps = new ArrayList<FollowUp>(group.size());
+        for (Sync sync : group) {
+            runFileSync(() ->
+                    onSyncedInPlace(new FollowUp(sync.loop, outcome(sync)), followUps, group));
+        }
+    }
+
+    private void onSyncedInPlace(FollowUp followUp, List<FollowUp> followUps, List<Sync> group) {
+        synchronized (this) {
+            followUps.add(followUp);
+            if (followUps.size() < group.size()) {
+                return;
+            }
+            bulkGroups--;
+            postponed.forEach(
+                    (log, each) -> followUps.add(new FollowUp(each.loop, () -> resume(log, each))));
+            postponed.clear();
+        }
+        onLoops(followUps);
+    }
+
+    /** Does not postpone it again, or the groups of another loop could starve it. */
+    private void resume(PartitionLog log, Postponed request) {
+        begin(log, request.loop, request.onSynced);
+        if (!log.isSyncing()) {
+            // Something else has made the log durable, such as a truncation.
+            request.onSynced.run();
+        }
     }
 
     private void commit(List<Sync> syncs) {
@@ -152,12 +212,18 @@ public abstract class GroupCommit implements LogSyncs {
     }
 
     /** One task for each loop: waking it for each log would cost as much CPU time as the sync. */
-    private static void onLoops(List<Sync> syncs, Consumer<Sync> action) {
-        Map<Loop, List<Sync>> byLoop = new LinkedHashMap<>(2);
-        for (Sync sync : syncs) {
-            byLoop.computeIfAbsent(sync.loop, _ -> new ArrayList<>()).add(sync);
+    private static void onLoops(List<FollowUp> followUps) {
+        Map<Loop, List<Runnable>> byLoop = new LinkedHashMap<>(2);
+        for (FollowUp each : followUps) {
+            byLoop.computeIfAbsent(each.loop, _ -> new ArrayList<>()).add(each.action);
         }
-        byLoop.forEach((loop, those) -> loop.execute(() -> those.forEach(action)));
+        byLoop.forEach((loop, actions) -> loop.execute(() -> actions.forEach(Runnable::run)));
+    }
+
+    private static void onLoops(List<Sync> syncs, Consumer<Sync> action) {
+        var followUps = new ArrayList<FollowUp>(syncs.size());
+        syncs.forEach(sync -> followUps.add(new FollowUp(sync.loop, () -> action.accept(sync))));
+        onLoops(followUps);
     }
 
     private void syncFiles(Sync sync) {

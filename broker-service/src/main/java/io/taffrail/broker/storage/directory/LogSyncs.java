@@ -9,7 +9,7 @@ public interface LogSyncs extends AutoCloseable {
     /**
      * Requests a sync of the whole log. Call on the log's loop.
      *
-     * @param onSynced runs on the loop each time the synced offset has advanced or a sync has
+     * @param onSynced runs on the loop each time the synced offset may have advanced or a sync has
      *     failed on a full disk
      */
     void request(PartitionLog log, Loop loop, Runnable onSynced);

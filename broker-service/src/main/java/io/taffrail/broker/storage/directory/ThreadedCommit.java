@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 /** The threads of a directory's {@link GroupCommit}. */
 public final class ThreadedCommit extends GroupCommit {
 
-    private static final int FILE_SYNCS_MAX = 8;
+    private static final int FILE_SYNCS_MAX = 16;
     private static final long IDLE_THREAD_SECONDS = 10;
 
     private final Thread committer;

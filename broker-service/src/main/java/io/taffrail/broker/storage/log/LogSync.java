@@ -116,22 +116,30 @@ final class LogSync {
         return task;
     }
 
-    private @Nullable LogTail tail() {
+    /** The size of the tail that a sync would have if it began now, or 0. */
+    int tailBytes() {
         Segment active = state.active();
         boolean isTailAll =
-                active == durableSegment
+                running == null
+                        && active == durableSegment
                         && active.sizeBytes() > durableBytes
                         && state.unsyncedSealed.isEmpty()
                         && !state.isDirectoryDirty()
                         && isCheckpointCurrent();
-        return isTailAll
-                ? new LogTail(
+        return isTailAll ? Math.toIntExact(active.sizeBytes() - durableBytes) : 0;
+    }
+
+    private @Nullable LogTail tail() {
+        Segment active = state.active();
+        int bytes = tailBytes();
+        return bytes == 0
+                ? null
+                : new LogTail(
                         name,
                         active,
                         durableBytes,
-                        Math.toIntExact(active.sizeBytes() - durableBytes),
-                        state.tailCopy.from(active, durableBytes))
-                : null;
+                        bytes,
+                        state.tailCopy.from(active, durableBytes));
     }
 
     /**

@@ -229,6 +229,11 @@ public final class PartitionLog {
         return failure == null ? sync.begin() : null;
     }
 
+    /** The bytes that the next sync could journal; 0 if one is running or more must be synced. */
+    public int unsyncedTailBytes() {
+        return isDirty() ? sync.tailBytes() : 0;
+    }
+
     public void completeSync(SyncTask task) {
         sync.complete(task);
         attempt(() -> trim.dropExpired(state.syncedStartOffset()));

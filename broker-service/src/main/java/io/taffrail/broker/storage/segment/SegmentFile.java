@@ -48,8 +48,8 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
      */
     private volatile long pendingSizeBytes = NONE;
 
-    /** Some file systems report a failed write when the file is closed. */
-    private volatile @Nullable IOException closeFailure;
+    /** A failed write is reported only once: by a sync or, on some file systems, by a close. */
+    private volatile @Nullable IOException writeFailure;
 
     private volatile boolean exists;
     private volatile boolean isDeleted;
@@ -149,7 +149,7 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
             try {
                 Objects.requireNonNull(file).close();
             } catch (IOException e) {
-                closeFailure = e;
+                writeFailure = e;
             } finally {
                 file = null;
                 disk.volume().openFiles().closed(this);
@@ -264,14 +264,26 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
     private void force() throws IOException {
         AppendFile opened = use();
         try {
-            IOException earlier = closeFailure;
-            if (earlier != null) {
-                throw new IOException("cannot write " + path(), earlier);
+            // Linux reports a failed write to only one of two simultaneous syncs.
+            synchronized (opened) {
+                force(opened);
             }
-            isUnsynced = false;
-            opened.sync();
         } finally {
             release();
+        }
+    }
+
+    private void force(AppendFile opened) throws IOException {
+        IOException earlier = writeFailure;
+        if (earlier != null) {
+            throw new IOException("cannot write " + path(), earlier);
+        }
+        isUnsynced = false;
+        try {
+            opened.sync();
+        } catch (IOException e) {
+            writeFailure = e instanceof DiskFullException ? null : e;
+            throw e;
         }
     }
 
