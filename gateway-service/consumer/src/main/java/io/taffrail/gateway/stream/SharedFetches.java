@@ -26,6 +26,7 @@ public final class SharedFetches {
     private final KnownSchemas schemas;
     private final Semaphore catchUpReads;
     private final EncodingMemory encodings;
+    private final Executor threads;
     private final AtomicLong ringBytes = new AtomicLong();
     private final Map<Feed, SharedFetch> fetches = new HashMap<>();
     private final Set<SubscriptionRunner> running = ConcurrentHashMap.newKeySet();
@@ -46,6 +47,7 @@ public final class SharedFetches {
         this.schemas = schemas;
         this.committed = reader.of(Isolation.COMMITTED);
         this.uncommitted = reader.of(Isolation.UNCOMMITTED);
+        this.threads = new RunQueue(task -> committed.sleeper().start(task));
         this.limits = limits;
         this.encodings = new EncodingMemory(limits);
         this.catchUpReads = new Semaphore(limits.catchUpReads());
@@ -117,9 +119,9 @@ public final class SharedFetches {
         return isolation == Isolation.COMMITTED ? committed : uncommitted;
     }
 
-    /** Starts the threads of subscriptions. */
+    /** Runs the subscriptions that have work. */
     Executor threads() {
-        return committed.sleeper()::start;
+        return threads;
     }
 
     /** The schemas that the fetched records may use. */
