@@ -226,7 +226,26 @@ public final class BatchReader implements AutoCloseable {
         at += Math.max(length, 0);
     }
 
+    /** Nearly all have one or two bytes, and a loop costs several times as much as reading them. */
     private int varint(int end) throws CorruptBatchException {
+        if (end - at < 2) {
+            return anyVarint(end);
+        }
+        int value = window.get(at);
+        if (value >= 0) {
+            at += 1;
+        } else {
+            int second = window.get(at + 1);
+            if (second < 0) {
+                return anyVarint(end);
+            }
+            value = (value & 0x7f) | second << 7;
+            at += 2;
+        }
+        return (value >>> 1) ^ -(value & 1);
+    }
+
+    private int anyVarint(int end) throws CorruptBatchException {
         int value = 0;
         for (int i = 0; i < VARINT_BYTES_MAX && at < end; i++) {
             byte b = window.get(at++);
