@@ -59,12 +59,12 @@ await_port() { # port, pid, log
 }
 
 taffrail_pid=
-start_taffrail() { # data directory
+start_taffrail() { # data directory, more options
   http_port=$(free_port 28080)
   kafka_port=$(free_port 29392)
   mkdir -p "$1"
   # The launcher becomes the server, so its pid is the server's.
-  "${TAFFRAIL:-$home/taffrail}" up --data "$1/data" --http-port "$http_port" --kafka-port "$kafka_port" >"$1/server.log" 2>&1 &
+  "${TAFFRAIL:-$home/taffrail}" up --data "$1/data" --http-port "$http_port" --kafka-port "$kafka_port" "${@:2}" >"$1/server.log" 2>&1 &
   taffrail_pid=$!
   await_port "$kafka_port" "$taffrail_pid" "$1/server.log"
   await_port "$http_port" "$taffrail_pid" "$1/server.log"

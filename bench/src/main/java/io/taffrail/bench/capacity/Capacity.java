@@ -37,6 +37,7 @@ public final class Capacity {
     private final int replicas;
     private final Path disk;
     private final String synced;
+    private final boolean isUnsynced;
     private final RequestReplay replay = new RequestReplay();
 
     /** By measure, then by server. */
@@ -48,6 +49,7 @@ public final class Capacity {
         seconds = options.count("seconds", 2);
         replicas = options.count("replicas", 1);
         synced = options.text("synced", "");
+        isUnsynced = Boolean.parseBoolean(options.text("unsynced", "false"));
         disk = Path.of(options.text("disk"));
     }
 
@@ -62,7 +64,8 @@ public final class Capacity {
                         "seconds",
                         "replicas",
                         "disk",
-                        "synced");
+                        "synced",
+                        "unsynced");
         var capacity = new Capacity(options);
         List<CapacityLoad> loads =
                 Arrays.stream(options.text("loads").split(",")).map(CapacityLoad::named).toList();
@@ -83,7 +86,7 @@ public final class Capacity {
                 continue;
             }
             server.pin("0,1");
-            var topic = new LoadTopic(load, server, replicas, server.name().equals(synced), replay);
+            var topic = new LoadTopic(load, server, replicas, syncing(server, load), replay);
             topics.put(server, topic);
             warmUp(server, topic);
         }
@@ -101,6 +104,15 @@ public final class Capacity {
         for (var each : topics.entrySet()) {
             countSystemCalls(each.getKey(), each.getValue());
         }
+    }
+
+    private LoadTopic.Syncing syncing(Server server, CapacityLoad load) {
+        if (server.name().equals(synced)) {
+            return LoadTopic.Syncing.ALWAYS;
+        }
+        return isUnsynced || load == CapacityLoad.UNSYNCED
+                ? LoadTopic.Syncing.NEVER
+                : LoadTopic.Syncing.DEFAULT;
     }
 
     private void warmUp(Server server, LoadTopic topic) throws IOException {

@@ -40,8 +40,14 @@ final class LoadTopic {
     private final Map<Integer, ByteBuffer> frames = new HashMap<>();
     private final List<Script> scripts = new ArrayList<>();
 
-    LoadTopic(
-            CapacityLoad load, Server server, int replicas, boolean isSynced, RequestReplay replay)
+    /** When the server syncs the topic. */
+    enum Syncing {
+        DEFAULT,
+        ALWAYS,
+        NEVER
+    }
+
+    LoadTopic(CapacityLoad load, Server server, int replicas, Syncing syncing, RequestReplay replay)
             throws IOException, ExecutionException, InterruptedException {
         this.load = load;
         name = load + "-" + Time.SYSTEM.milliseconds();
@@ -49,8 +55,10 @@ final class LoadTopic {
         Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap());
         var configs = new HashMap<String, String>();
         configs.put("min.insync.replicas", replicas > 1 ? "2" : "1");
-        if (isSynced || load == CapacityLoad.UNSYNCED) {
-            configs.put("flush.messages", String.valueOf(isSynced ? 1 : Long.MAX_VALUE));
+        if (syncing != Syncing.DEFAULT) {
+            configs.put(
+                    "flush.messages",
+                    String.valueOf(syncing == Syncing.ALWAYS ? 1 : Long.MAX_VALUE));
         }
         var topic = new NewTopic(name, load.partitions, (short) replicas).configs(configs);
         try (Admin admin = Admin.create(client)) {

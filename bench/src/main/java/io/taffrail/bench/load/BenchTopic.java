@@ -1,13 +1,16 @@
 package io.taffrail.bench.load;
 
 import io.taffrail.bench.LoadOptions;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Creates a topic in advance, so that no benchmark measures topic creation. It uses the server's
@@ -17,10 +20,12 @@ public final class BenchTopic {
 
     private BenchTopic() {}
 
-    public static void main(String[] args) throws ExecutionException, InterruptedException {
-        var options = new LoadOptions(args, "bootstrap", "create", "partitions", "replicas");
-        Map<String, Object> settings =
-                Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, options.text("bootstrap"));
+    public static void main(String[] args)
+            throws IOException, ExecutionException, InterruptedException {
+        var options =
+                new LoadOptions(args, "bootstrap", "create", "partitions", "replicas", "config");
+        Properties settings = Utils.loadProps(options.text("config", "/dev/null"));
+        settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, options.text("bootstrap"));
         try (Admin admin = Admin.create(settings)) {
             String topic = options.text("create");
             int partitions = options.count("partitions", 1);
