@@ -7,6 +7,7 @@ import io.taffrail.broker.app.BrokerLifecycle;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.controller.app.ControllerApplication;
 import io.taffrail.gateway.app.GatewayApplication;
+import io.taffrail.gateway.app.GatewayHealth;
 import io.taffrail.systemtest.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -89,7 +91,7 @@ public final class ServicesInProcess implements AutoCloseable {
         running.pop().close();
     }
 
-    /** Starts the next gateway; the first has id 1000. */
+    /** Starts the next gateway, and waits until it is ready. The first has id 1000. */
     public ServicesInProcess gateway(String... settings) {
         List<String> arguments = new ArrayList<>();
         arguments.add("--taffrail.gateway.node-id=" + (FIRST_GATEWAY_ID + gateways));
@@ -102,6 +104,9 @@ public final class ServicesInProcess implements AutoCloseable {
         gateways++;
         running.push(
                 SpringApplication.run(GatewayApplication.class, arguments.toArray(String[]::new)));
+        GatewayHealth health = running.element().getBean(GatewayHealth.class);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> health.health().getStatus().equals(Status.UP));
         return this;
     }
 
