@@ -76,7 +76,7 @@ run_command() { # main class, arguments …
       set -- -XX:+UseSerialGC -Xms384m -Xmx384m $native_options "-XX:ErrorFile=${TMPDIR:-/tmp}/taffrail-sql-%p.log" \
         "-XX:ReplayDataFile=${TMPDIR:-/tmp}/taffrail-sql-%p.replay" -cp "$(class_path cli)" "$@" ;;
     # Checksums and encryption are several times faster with C2.
-    *' backup '* | *' restore '*) set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" -cp "$(class_path cli)" "$@" ;;
+    *' backup '* | *' restore '* | *' mirror '*) set -- $command_options -XX:TieredStopAtLevel=4 "-Xmx${TAFFRAIL_HEAP:-256m}" -cp "$(class_path cli)" "$@" ;;
     *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
   esac
   exec "$JAVA_HOME/bin/java" "-Dtaffrail.launcher=$launcher" "$@"

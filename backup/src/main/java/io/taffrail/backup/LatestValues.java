@@ -1,13 +1,9 @@
 package io.taffrail.backup;
 
-import io.taffrail.backup.run.BackupException;
 import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.protocol.records.BatchReader;
-import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +28,7 @@ final class LatestValues<K, V> implements LogScan.Sink {
 
     @Override
     public void add(ByteBuffer buffer, BatchHeader header) {
-        forEachRecord(
+        FetchedBatches.forEachRecord(
                 buffer,
                 header,
                 record -> {
@@ -45,19 +41,6 @@ final class LatestValues<K, V> implements LogScan.Sink {
                         latest.put(key, values.apply(value));
                     }
                 });
-    }
-
-    static void forEachRecord(ByteBuffer buffer, BatchHeader header, Consumer<BatchReader> action) {
-        try (var reader = new BatchReader(Integer.MAX_VALUE, Long.MAX_VALUE)) {
-            reader.open(buffer, header.position());
-            while (reader.next()) {
-                action.accept(reader);
-            }
-        } catch (CorruptBatchException e) {
-            throw new BackupException(
-                    "Cannot read the batch at offset %d of an internal topic: %s",
-                    header.baseOffset(), String.valueOf(e.getMessage()));
-        }
     }
 
     @Override

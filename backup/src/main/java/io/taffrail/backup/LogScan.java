@@ -6,7 +6,6 @@ import io.taffrail.backup.kafka.PartitionRef;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
 import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.protocol.records.CommittedBatches;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -185,7 +184,8 @@ final class LogScan {
 
     /** Returns false if the batches cannot be combined with those in the sink. */
     private boolean take(Logs.Fetched fetched) {
-        if (checkAndFindCompaction(fetched.batches())) {
+        if (FetchedBatches.checkAndFindCompaction(
+                partition, fetched.batches(), position, endOffset)) {
             // Another copy of the log may have a value whose tombstone this one has removed.
             if (hasOtherSource) {
                 return false;
@@ -195,38 +195,21 @@ final class LogScan {
             isCompacted = true;
         }
         sink.dependOn(checked);
-        ByteBuffer batches = CommittedBatches.of(fetched.batches(), fetched.aborted());
         long from = position;
-        int at = batches.position();
-        for (;
-                position < endOffset && header.wrapIfComplete(batches, at);
-                at += header.sizeInBytes()) {
-            if (header.recordCount() > 0 && !header.isControl()) {
-                sink.add(batches, header);
-            }
-            position = header.nextOffset();
-            lastEpoch = header.partitionLeaderEpoch();
-        }
-        run.onCopied(position - from, at - batches.position());
+        int bytes =
+                FetchedBatches.forEach(
+                        fetched,
+                        position,
+                        endOffset,
+                        (buffer, batch, hasRecords) -> {
+                            if (hasRecords) {
+                                sink.add(buffer, batch);
+                            }
+                            position = batch.nextOffset();
+                            lastEpoch = batch.partitionLeaderEpoch();
+                        });
+        run.onCopied(position - from, bytes);
         return true;
-    }
-
-    /** Verifies the batches before the end offset, and returns whether any were compacted. */
-    private boolean checkAndFindCompaction(ByteBuffer batches) {
-        boolean isFound = false;
-        long expected = position;
-        for (int at = batches.position();
-                (isFound || expected < endOffset) && header.wrapIfComplete(batches, at);
-                at += header.sizeInBytes()) {
-            if (!header.isCrcValid()) {
-                throw new BackupException(
-                        "The batch at offset %d of %s is corrupt. Restart its leader, which then verifies and repairs the log.",
-                        expected, partition);
-            }
-            isFound |= header.baseOffset() > expected || header.isCompacted();
-            expected = header.nextOffset();
-        }
-        return isFound;
     }
 
     private void restart(Logs.Fetched fetched) {

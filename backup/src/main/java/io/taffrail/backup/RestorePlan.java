@@ -225,25 +225,28 @@ public final class RestorePlan {
                 .containsKey(BackupConfigs.IN_PROGRESS);
     }
 
+    private int replicas(Topic topic) {
+        return options.replicas() > 0
+                ? options.replicas()
+                : replicasOf(target.image(), topic.name(), topic.replicas());
+    }
+
     /**
      * As many as it had or the target's default, whichever is more, as far as the brokers allow.
      */
-    private int replicas(Topic topic) {
+    public static int replicasOf(MetadataImage target, String topic, int original) {
         long brokers =
-                target.image().nodes().stream()
+                target.nodes().stream()
                         .filter(node ->
                                 node.role() == NodeRole.BROKER
-                                        && !RebalanceConfigs.isDecommissioned(
-                                                target.image(), node.id()))
+                                        && !RebalanceConfigs.isDecommissioned(target, node.id()))
                         .count();
         int usual =
-                StateTopics.contains(topic.name())
+                StateTopics.contains(topic)
                         ? 3
-                        : EffectiveConfigs.ofCluster(target.image())
+                        : EffectiveConfigs.ofCluster(target)
                                 .brokerInt(BrokerConfigs.DEFAULT_REPLICATION_FACTOR);
-        return options.replicas() > 0
-                ? options.replicas()
-                : (int) Math.min(brokers, Math.max(topic.replicas(), usual));
+        return (int) Math.min(brokers, Math.max(original, usual));
     }
 
     /** A topic that inherited unlimited retention must not inherit seven days in the target. */
@@ -477,7 +480,7 @@ public final class RestorePlan {
                 .toList();
     }
 
-    static String listed(Collection<String> names) {
+    public static String listed(Collection<String> names) {
         int more = names.size() - NAMES_LISTED_MAX;
         return names.stream().limit(NAMES_LISTED_MAX).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");

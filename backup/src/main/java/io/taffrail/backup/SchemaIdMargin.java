@@ -14,38 +14,38 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The original cluster may have registered schemas after the backup. Clients and exported records
- * can still have their ids, so the restored registry skips some.
+ * The original cluster may have registered schemas after the last one that was copied. Clients and
+ * records can still have their ids, so the new registry skips some.
  */
-final class SchemaIdMargin {
+public final class SchemaIdMargin {
 
     static final int IDS = 10_000;
 
     private RegistryImage registry = RegistryImage.EMPTY;
 
-    private SchemaIdMargin() {}
-
     /** A batch that follows the restored schemas, and reserves the ids. */
     static ByteBuffer after(Manifest.Partition schemas, Repository repository, long nowMs) {
         var margin = new SchemaIdMargin();
+        repository.forEachRange(schemas, range -> margin.add(repository.read(range)));
+        return margin.batchAt(schemas.endOffset(), nowMs);
+    }
+
+    /** Reads the next batches of the schemas topic. */
+    public void add(ByteBuffer batches) {
         var header = new BatchHeader();
-        repository.forEachRange(
-                schemas,
-                range -> {
-                    ByteBuffer batches = repository.read(range);
-                    for (int at = 0;
-                            header.wrapIfComplete(batches, at);
-                            at += header.sizeInBytes()) {
-                        LatestValues.forEachRecord(batches, header, margin::apply);
-                    }
-                });
-        Map<String, Integer> lastIds = new TreeMap<>(margin.registry.lastIds());
+        for (int at = 0; header.wrapIfComplete(batches, at); at += header.sizeInBytes()) {
+            FetchedBatches.forEachRecord(batches, header, this::apply);
+        }
+    }
+
+    public ByteBuffer batchAt(long offset, long nowMs) {
+        Map<String, Integer> lastIds = new TreeMap<>(registry.lastIds());
         lastIds.replaceAll((_, id) -> id > Integer.MAX_VALUE - 2 * IDS ? id : id + IDS);
         RegistryEntryCodec.Stored stored = RegistryEntryCodec.write(new IdsReserved(lastIds));
         var writer = new BatchWriter(Compression.NONE, Integer.MAX_VALUE);
         writer.append(nowMs, stored.key(), stored.value(), List.of());
         ByteBuffer batch = writer.build();
-        header.wrap(batch, 0).baseOffset(schemas.endOffset());
+        new BatchHeader().wrap(batch, 0).baseOffset(offset);
         return batch;
     }
 

@@ -49,7 +49,7 @@ public record Selection(List<String> included, List<String> excluded) {
                 .topicBoolean(topic.name(), BackupConfigs.IN_PROGRESS);
     }
 
-    static boolean matches(List<String> patterns, String topic) {
+    public static boolean matches(List<String> patterns, String topic) {
         return patterns.stream()
                 .anyMatch(pattern ->
                         pattern.contains("*")

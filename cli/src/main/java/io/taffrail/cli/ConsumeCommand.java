@@ -1,6 +1,7 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Interruption;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.TargetCluster;
 import io.taffrail.cli.schema.ClusterSchemas;

@@ -1,17 +1,16 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.ClientSecurity;
 import io.taffrail.cli.command.CommandConfig;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.DeletionOptions;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Profile;
 import io.taffrail.cli.command.Profiles;
-import io.taffrail.cli.command.Terminal;
 import io.taffrail.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -95,35 +94,11 @@ final class ProfileCommand {
                 throw new CommandFailure(
                         "A profile requires an address. Specify -b, --http, or a --command-config file with bootstrap.servers.");
             }
-            if (caFile != null) {
-                if (!Files.isRegularFile(caFile)) {
-                    throw new CommandFailure(
-                            "File "
-                                    + caFile
-                                    + " does not exist. Specify a PEM file with --ca-file.");
-                }
-                settings.put("ssl.truststore.type", "PEM");
-                settings.put("ssl.truststore.location", caFile.toString());
-                settings.remove("ssl.truststore.password");
-            }
-            if (user != null) {
-                settings.put("sasl.mechanism", "SCRAM-SHA-512");
-                settings.put(
-                        "sasl.jaas.config",
-                        "org.apache.kafka.common.security.scram.ScramLoginModule required username=%s password=%s;"
-                                .formatted(quoted(user), quoted(Terminal.password(user))));
-            }
-            String protocol =
-                    settings.getProperty("security.protocol", "").toUpperCase(Locale.ROOT);
-            boolean isEncrypted =
-                    hasTls
-                            || caFile != null
-                            || protocol.endsWith("SSL")
-                            || (protocol.isEmpty() && http != null && http.startsWith("https:"));
-            settings.put(
-                    "security.protocol",
-                    (user != null || protocol.startsWith("SASL_") ? "SASL_" : "")
-                            + (isEncrypted ? "SSL" : "PLAINTEXT"));
+            boolean impliesTls =
+                    settings.getProperty("security.protocol", "").isEmpty()
+                            && http != null
+                            && http.startsWith("https:");
+            ClientSecurity.addTo(settings, user, hasTls || impliesTls, caFile, "--ca-file");
             // A profile is used from any directory.
             settings.replaceAll((name, value) ->
                     name.toString().endsWith("store.location")
@@ -144,15 +119,6 @@ final class ProfileCommand {
                                 + " is invalid. Use http://HOST:PORT or https://HOST:PORT, without credentials.");
             }
             settings.put(name, url);
-        }
-
-        private static String quoted(String text) {
-            return '"'
-                    + text.replace("\\", "\\\\")
-                            .replace("\"", "\\\"")
-                            .replace("\n", "\\n")
-                            .replace("\r", "\\r")
-                    + '"';
         }
     }
 

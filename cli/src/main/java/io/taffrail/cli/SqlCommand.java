@@ -3,6 +3,7 @@ package io.taffrail.cli;
 import com.sun.management.OperatingSystemMXBean;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.InputFile;
+import io.taffrail.cli.command.Interruption;
 import io.taffrail.cli.command.Seconds;
 import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.command.TargetCluster;

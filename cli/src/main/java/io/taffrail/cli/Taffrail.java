@@ -6,6 +6,7 @@ import io.taffrail.cli.access.ApiKeyCommand;
 import io.taffrail.cli.access.QuotaCommand;
 import io.taffrail.cli.access.UserGroupCommand;
 import io.taffrail.cli.backup.BackupCommand;
+import io.taffrail.cli.backup.MirrorCommand;
 import io.taffrail.cli.backup.RestoreCommand;
 import io.taffrail.cli.bench.BenchCommand;
 import io.taffrail.cli.cluster.ClusterCommand;
@@ -72,6 +73,7 @@ public final class Taffrail {
                     LauncherCommand.Gateway.class,
                     BackupCommand.class,
                     RestoreCommand.class,
+                    MirrorCommand.class,
                     StrayCommand.class,
                     TransactionCommand.class,
                     QueueAdminCommand.class,

@@ -64,19 +64,15 @@ public final class Administration {
         router.retry(
                 "create topic " + name,
                 () -> {
-                    var topic =
-                            new CreatableTopic()
-                                    .setName(name)
-                                    .setNumPartitions(partitions)
-                                    .setReplicationFactor((short) replicas);
-                    settings.forEach((key, value) ->
-                            topic.configs()
-                                    .add(new CreatableTopicConfig().setName(key).setValue(value)));
                     var request =
                             new CreateTopicsRequestData()
                                     .setTimeoutMs(TIMEOUT_MS)
                                     .setValidateOnly(isDryRun);
-                    request.topics().add(topic);
+                    request.topics()
+                            .add(
+                                    creatable(
+                                            new TopicChanges.NewTopic(
+                                                    name, partitions, replicas, settings)));
                     var result =
                             router.send(
                                             router.anyBroker(),
@@ -93,34 +89,26 @@ public final class Administration {
                 });
     }
 
+    static CreatableTopic creatable(TopicChanges.NewTopic wanted) {
+        var topic =
+                new CreatableTopic()
+                        .setName(wanted.name())
+                        .setNumPartitions(wanted.partitions())
+                        .setReplicationFactor((short) wanted.replicas());
+        wanted.settings()
+                .forEach((key, value) ->
+                        topic.configs()
+                                .add(new CreatableTopicConfig().setName(key).setValue(value)));
+        return topic;
+    }
+
     /** Changes the settings of a topic or of all brokers, atomically. */
     public void configure(ConfigResource resource, Map<String, String> set, Set<String> deleted) {
         router.retry(
                 "change the settings of " + resource,
                 () -> {
-                    var altered =
-                            new AlterConfigsResource()
-                                    .setResourceType(
-                                            resource.type() == ConfigResource.Type.TOPIC
-                                                    ? TOPIC
-                                                    : BROKER)
-                                    .setResourceName(resource.name());
-                    set.forEach((key, value) ->
-                            altered.configs()
-                                    .add(
-                                            new AlterableConfig()
-                                                    .setName(key)
-                                                    .setConfigOperation(SET)
-                                                    .setValue(value)));
-                    deleted.forEach(key ->
-                            altered.configs()
-                                    .add(
-                                            new AlterableConfig()
-                                                    .setName(key)
-                                                    .setConfigOperation(DELETE)
-                                                    .setValue(null)));
                     var request = new IncrementalAlterConfigsRequestData();
-                    request.resources().add(altered);
+                    request.resources().add(altered(resource, set, deleted));
                     var result =
                             router.send(
                                             router.anyBroker(),
@@ -132,6 +120,30 @@ public final class Administration {
                     Router.check(result.errorCode(), result.errorMessage());
                     return result;
                 });
+    }
+
+    static AlterConfigsResource altered(
+            ConfigResource resource, Map<String, String> set, Set<String> deleted) {
+        var altered =
+                new AlterConfigsResource()
+                        .setResourceType(
+                                resource.type() == ConfigResource.Type.TOPIC ? TOPIC : BROKER)
+                        .setResourceName(resource.name());
+        set.forEach((key, value) ->
+                altered.configs()
+                        .add(
+                                new AlterableConfig()
+                                        .setName(key)
+                                        .setConfigOperation(SET)
+                                        .setValue(value)));
+        deleted.forEach(key ->
+                altered.configs()
+                        .add(
+                                new AlterableConfig()
+                                        .setName(key)
+                                        .setConfigOperation(DELETE)
+                                        .setValue(null)));
+        return altered;
     }
 
     public void importMetadata(List<MetadataEvent> events) {
@@ -150,21 +162,7 @@ public final class Administration {
     }
 
     public void commit(String group, List<Commit> commits) {
-        Map<String, OffsetCommitRequestTopic> topics = new TreeMap<>();
-        for (Commit each : commits) {
-            topics.computeIfAbsent(
-                            each.topic(), name -> new OffsetCommitRequestTopic().setName(name))
-                    .partitions()
-                    .add(
-                            new OffsetCommitRequestPartition()
-                                    .setPartitionIndex(each.partition())
-                                    .setCommittedOffset(each.offset())
-                                    .setCommittedMetadata(each.metadata()));
-        }
-        var request =
-                new OffsetCommitRequestData()
-                        .setGroupId(group)
-                        .setTopics(List.copyOf(topics.values()));
+        OffsetCommitRequestData request = commitRequest(group, commits);
         router.retry(
                 "restore the offsets of group " + group,
                 () -> {
@@ -185,6 +183,23 @@ public final class Administration {
                     }
                     return response;
                 });
+    }
+
+    static OffsetCommitRequestData commitRequest(String group, List<Commit> commits) {
+        Map<String, OffsetCommitRequestTopic> topics = new TreeMap<>();
+        for (Commit each : commits) {
+            topics.computeIfAbsent(
+                            each.topic(), name -> new OffsetCommitRequestTopic().setName(name))
+                    .partitions()
+                    .add(
+                            new OffsetCommitRequestPartition()
+                                    .setPartitionIndex(each.partition())
+                                    .setCommittedOffset(each.offset())
+                                    .setCommittedMetadata(each.metadata()));
+        }
+        return new OffsetCommitRequestData()
+                .setGroupId(group)
+                .setTopics(List.copyOf(topics.values()));
     }
 
     /** Adds the topic to the share group, without changing its progress. */

@@ -2,37 +2,17 @@ package io.taffrail.backup.kafka;
 
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.protocol.api.WireIds;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;
 import io.taffrail.protocol.wire.BrokerCompactionResponse;
-import io.taffrail.protocol.wire.RestoredRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.UUID;
-import org.apache.kafka.common.message.DeleteRecordsRequestData;
-import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
-import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.ListOffsetsRequestData;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
-import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
-import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Reads and restores the logs of partitions. */
 public final class Logs implements LogSource {
@@ -41,12 +21,11 @@ public final class Logs implements LogSource {
     public static final long LATEST = -1;
     public static final long STABLE = Long.MIN_VALUE;
 
-    private static final byte READ_UNCOMMITTED = 0;
-    private static final byte READ_COMMITTED = 1;
     private static final int WAIT_MS = 500;
     private static final int TIMEOUT_MS = 30_000;
 
     private final Router router;
+    private final LogRequests requests;
 
     /**
      * The response to a fetch.
@@ -63,10 +42,24 @@ public final class Logs implements LogSource {
             long stableOffset,
             long highWatermark,
             ByteBuffer batches,
-            List<Aborted> aborted) {}
+            List<Aborted> aborted) {
+
+        public Fetched with(boolean wasRetried, ByteBuffer otherBatches) {
+            return new Fetched(
+                    leaderEpoch,
+                    wasRetried,
+                    isMismatched,
+                    startOffset,
+                    stableOffset,
+                    highWatermark,
+                    otherBatches,
+                    aborted);
+        }
+    }
 
     public Logs(Router router) {
         this.router = router;
+        this.requests = router.requests();
     }
 
     /**
@@ -81,58 +74,35 @@ public final class Logs implements LogSource {
                 "list the offsets",
                 () -> {
                     MetadataImage image = router.image();
-                    Map<Integer, Map<String, ListOffsetsTopic>> byLeader = new TreeMap<>();
+                    Map<Integer, Map<PartitionRef, Integer>> byLeader = new TreeMap<>();
                     for (PartitionRef each : partitions) {
                         PartitionImage current = image.partition(each.topicId(), each.number());
                         if (current != null && !offsets.containsKey(each)) {
                             if (!current.hasLeader()) {
                                 throw new IOException(each + " has no leader");
                             }
-                            byLeader.computeIfAbsent(current.leader(), _ -> new TreeMap<>())
-                                    .computeIfAbsent(
-                                            each.topic(),
-                                            name -> new ListOffsetsTopic().setName(name))
-                                    .partitions()
-                                    .add(
-                                            new ListOffsetsPartition()
-                                                    .setPartitionIndex(each.number())
-                                                    .setCurrentLeaderEpoch(current.leaderEpoch())
-                                                    .setTimestamp(
-                                                            which == STABLE ? LATEST : which));
+                            byLeader.computeIfAbsent(current.leader(), _ -> new LinkedHashMap<>())
+                                    .put(each, current.leaderEpoch());
                         }
                     }
                     for (var leader : byLeader.entrySet()) {
-                        var request =
-                                new ListOffsetsRequestData()
-                                        .setReplicaId(-1)
-                                        .setIsolationLevel(
-                                                which == STABLE ? READ_COMMITTED : READ_UNCOMMITTED)
-                                        .setTopics(List.copyOf(leader.getValue().values()));
                         collect(
-                                router.send(
+                                requests.offsets(
                                         router.addressOf(leader.getKey()),
-                                        request,
-                                        7,
-                                        ListOffsetsResponseData.class),
-                                image,
+                                        leader.getValue(),
+                                        which),
                                 offsets);
                     }
                     return offsets;
                 });
     }
 
-    private static void collect(
-            ListOffsetsResponseData response, MetadataImage image, Map<PartitionRef, Long> offsets)
+    static void collect(Map<PartitionRef, Outcome<Long>> outcomes, Map<PartitionRef, Long> offsets)
             throws IOException {
-        for (var topic : response.topics()) {
-            UUID id = Objects.requireNonNull(image.topic(topic.name())).id();
-            for (var each : topic.partitions()) {
-                var partition = new PartitionRef(id, topic.name(), each.partitionIndex());
-                Router.check(
-                        each.errorCode(),
-                        partition + " reports " + Errors.forCode(each.errorCode()));
-                offsets.put(partition, each.offset());
-            }
+        for (var each : outcomes.entrySet()) {
+            short errorCode = each.getValue().errorCode();
+            Router.check(errorCode, each.getKey() + " reports " + Errors.forCode(errorCode));
+            offsets.put(each.getKey(), each.getValue().value());
         }
     }
 
@@ -173,73 +143,35 @@ public final class Logs implements LogSource {
 
     @Override
     public Fetched fetch(PartitionRef partition, long offset, int lastEpoch, int bytesMax) {
-        return fetch(partition, offset, lastEpoch, bytesMax, READ_COMMITTED);
+        return fetch(partition, offset, lastEpoch, bytesMax, true);
     }
 
     @Override
     public Fetched batchBefore(PartitionRef partition, long offset) {
-        return fetch(partition, offset - 1, -1, 1, READ_UNCOMMITTED);
+        return fetch(partition, offset - 1, -1, 1, false);
     }
 
     private Fetched fetch(
-            PartitionRef partition, long offset, int lastEpoch, int bytesMax, byte isolation) {
+            PartitionRef partition, long offset, int lastEpoch, int bytesMax, boolean isCommitted) {
         return router.atLeader(
                 "read",
                 partition,
                 (leader, epoch, isRetried) -> {
-                    var requested =
-                            new FetchPartition()
-                                    .setPartition(partition.number())
-                                    .setCurrentLeaderEpoch(epoch)
-                                    .setFetchOffset(offset)
-                                    .setLastFetchedEpoch(lastEpoch)
-                                    .setPartitionMaxBytes(bytesMax);
-                    var topic =
-                            new FetchTopic()
-                                    .setTopicId(WireIds.wire(partition.topicId()))
-                                    .setPartitions(List.of(requested));
-                    var request =
-                            new FetchRequestData()
-                                    .setIsolationLevel(isolation)
-                                    .setMinBytes(1)
-                                    .setMaxWaitMs(bytesMax == 0 ? 0 : WAIT_MS)
-                                    .setTopics(List.of(topic));
-                    var response = router.send(leader, request, 15, FetchResponseData.class);
-                    Router.check(response.errorCode(), null);
-                    return fetched(
-                            response.responses().getFirst().partitions().getFirst(),
-                            epoch,
-                            isRetried);
+                    var read = new LogRequests.Read(partition, epoch, offset, lastEpoch, bytesMax);
+                    Outcome<Fetched> outcome =
+                            only(
+                                    requests.fetch(
+                                            leader,
+                                            List.of(read),
+                                            Integer.MAX_VALUE,
+                                            bytesMax == 0 ? 0 : WAIT_MS,
+                                            isCommitted));
+                    Fetched fetched = outcome.isOutOfRange() ? outcome.value() : outcome.orThrow();
+                    if (fetched.highWatermark() < 0) {
+                        throw new IOException("its leader does not know the end of the log yet");
+                    }
+                    return fetched.with(isRetried, fetched.batches());
                 });
-    }
-
-    private static Fetched fetched(
-            FetchResponseData.PartitionData data, int leaderEpoch, boolean isRetried)
-            throws IOException {
-        boolean isOutOfRange = data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code();
-        if (!isOutOfRange) {
-            Router.check(data.errorCode(), null);
-        }
-        if (data.highWatermark() < 0) {
-            throw new IOException("its leader does not know the end of the log yet");
-        }
-        List<Aborted> aborted =
-                data.abortedTransactions() == null
-                        ? List.of()
-                        : data.abortedTransactions().stream()
-                                .map(each -> new Aborted(each.producerId(), each.firstOffset()))
-                                .toList();
-        return new Fetched(
-                leaderEpoch,
-                isRetried,
-                isOutOfRange || data.divergingEpoch().endOffset() >= 0,
-                data.logStartOffset(),
-                data.lastStableOffset(),
-                data.highWatermark(),
-                data.records() instanceof MemoryRecords records
-                        ? records.buffer()
-                        : ByteBuffer.allocate(0),
-                aborted);
     }
 
     /**
@@ -251,31 +183,24 @@ public final class Logs implements LogSource {
         return router.atLeader(
                 "restore",
                 partition,
-                (leader, _, _) -> {
-                    var request =
-                            RestoredRecords.in(
-                                    new ProduceRequestData()
-                                            .setAcks((short) -1)
-                                            .setTimeoutMs(TIMEOUT_MS));
-                    var data =
-                            new PartitionProduceData()
-                                    .setIndex(partition.number())
-                                    .setRecords(MemoryRecords.readableRecords(batches.slice()));
-                    request.topicData()
-                            .add(
-                                    new TopicProduceData()
-                                            .setTopicId(WireIds.wire(partition.topicId()))
-                                            .setPartitionData(List.of(data)));
-                    var result =
-                            router.send(leader, request, 13, ProduceResponseData.class)
-                                    .responses()
-                                    .iterator()
-                                    .next()
-                                    .partitionResponses()
-                                    .getFirst();
-                    Router.check(result.errorCode(), result.errorMessage());
-                    return result.baseOffset();
-                });
+                (leader, _, _) ->
+                        only(requests.restore(leader, Map.of(partition, batches), TIMEOUT_MS))
+                                .orThrow()
+                                .endOffset());
+    }
+
+    /** Appends a batch as a producer does. A retry can append it twice. */
+    public void append(PartitionRef partition, ByteBuffer batch) {
+        router.atLeader(
+                "write to",
+                partition,
+                (leader, _, _) ->
+                        only(requests.produce(
+                                        leader,
+                                        new ProduceRequestData(),
+                                        Map.of(partition, batch),
+                                        TIMEOUT_MS))
+                                .orThrow());
     }
 
     public void deleteBefore(PartitionRef partition, long offset) {
@@ -283,31 +208,18 @@ public final class Logs implements LogSource {
                 "set the log start offset of",
                 partition,
                 (leader, _, _) -> {
-                    var topic =
-                            new DeleteRecordsTopic()
-                                    .setName(partition.topic())
-                                    .setPartitions(
-                                            List.of(
-                                                    new DeleteRecordsPartition()
-                                                            .setPartitionIndex(partition.number())
-                                                            .setOffset(offset)));
-                    var request =
-                            new DeleteRecordsRequestData()
-                                    .setTimeoutMs(TIMEOUT_MS)
-                                    .setTopics(List.of(topic));
-                    var result =
-                            router.send(leader, request, 2, DeleteRecordsResponseData.class)
-                                    .topics()
-                                    .iterator()
-                                    .next()
-                                    .partitions()
-                                    .iterator()
-                                    .next();
-                    if (result.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+                    Outcome<Long> outcome =
+                            only(
+                                    requests.deleteBefore(
+                                            leader, Map.of(partition, offset), TIMEOUT_MS));
+                    if (outcome.isOutOfRange()) {
                         throw new IOException("the high watermark of its new leader is behind");
                     }
-                    Router.check(result.errorCode(), null);
-                    return result;
+                    return outcome.orThrow();
                 });
+    }
+
+    private static <T> Outcome<T> only(Map<PartitionRef, Outcome<T>> outcomes) {
+        return outcomes.values().iterator().next();
     }
 }

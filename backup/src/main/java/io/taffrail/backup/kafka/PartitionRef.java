@@ -14,6 +14,11 @@ public record PartitionRef(UUID topicId, String topic, int number) {
                 .toList();
     }
 
+    /** Kafka before 3.0 may have no topic ids. */
+    public boolean hasTopicId() {
+        return topicId.getMostSignificantBits() != 0 || topicId.getLeastSignificantBits() != 0;
+    }
+
     @Override
     public String toString() {
         return topic + "-" + number;

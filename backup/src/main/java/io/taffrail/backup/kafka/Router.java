@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -34,8 +33,7 @@ public final class Router {
     private final Connections connections;
     private final Run run;
 
-    /** When a request to each node last failed. A frozen one costs a whole timeout each time. */
-    private final Map<NodeAddress, Long> failedMs = new ConcurrentHashMap<>();
+    private final NodeChoice choice;
 
     private volatile Map<Integer, NodeAddress> brokers = Map.of();
     private volatile MetadataImage image = MetadataImage.EMPTY;
@@ -65,6 +63,7 @@ public final class Router {
     public Router(Connections connections, Run run) {
         this.connections = connections;
         this.run = run;
+        this.choice = new NodeChoice(run);
     }
 
     /** Includes every change that was made before the call. */
@@ -76,12 +75,13 @@ public final class Router {
         return run.retry("read the cluster's metadata", timeoutMs, this::refresh);
     }
 
-    private Metadata refresh() throws IOException {
+    /** Like {@link #metadata}, without retries. */
+    public Metadata refresh() throws IOException {
         var known = new ArrayList<>(brokers.values());
         known.addAll(connections.bootstrapServers());
         var listed =
                 send(
-                        next(known),
+                        choice.among(known),
                         new MetadataRequestData().setTopics(List.of()),
                         12,
                         MetadataResponseData.class);
@@ -117,19 +117,20 @@ public final class Router {
     }
 
     NodeAddress anyBroker() throws IOException {
-        return next(List.copyOf(brokers.values()));
+        return choice.among(List.copyOf(brokers.values()));
     }
 
-    private NodeAddress next(List<NodeAddress> all) throws IOException {
-        failedMs.values().removeIf(atMs -> run.stopwatchMs() - atMs > run.limits().timeoutMs() / 8);
-        List<NodeAddress> working =
-                all.stream().filter(node -> !failedMs.containsKey(node)).toList();
-        List<NodeAddress> nodes = working.isEmpty() ? all : working;
-        if (nodes.isEmpty()) {
-            throw new IOException("no broker is up");
-        }
-        // At random, because a fixed rotation could keep pairing two calls with the same nodes.
-        return nodes.get(Byte.toUnsignedInt(run.randomBytes(1)[0]) % nodes.size());
+    /** Null while the partition has no leader, or if it has been deleted. */
+    public @Nullable Leader leaderOf(PartitionRef partition) {
+        PartitionImage current = image.partition(partition.topicId(), partition.number());
+        NodeAddress address = current == null ? null : brokers.get(current.leader());
+        return current == null || address == null
+                ? null
+                : new Leader(address, current.leaderEpoch());
+    }
+
+    public LogRequests requests() {
+        return new LogRequests(this::send);
     }
 
     NodeAddress addressOf(int brokerId) throws IOException {
@@ -154,7 +155,11 @@ public final class Router {
     }
 
     /** Retries with newer metadata after each failure. */
-    <T> T retry(String action, Run.Attempt<T> attempt) {
+    public <T> T retry(String action, Run.Attempt<T> attempt) {
+        return retry(run, action, attempt, this::refresh);
+    }
+
+    static <T> T retry(Run run, String action, Run.Attempt<T> attempt, Run.Attempt<?> refresh) {
         return run.retry(
                 action,
                 run.limits().timeoutMs(),
@@ -163,7 +168,7 @@ public final class Router {
                         return attempt.run();
                     } catch (IOException e) {
                         try {
-                            refresh();
+                            refresh.run();
                         } catch (IOException unavailable) {
                             e.addSuppressed(unavailable);
                         }
@@ -196,23 +201,33 @@ public final class Router {
         try {
             return type.cast(connections.send(node, request, (short) version));
         } catch (IOException e) {
-            failedMs.put(node, run.stopwatchMs());
+            choice.onFailure(node);
             throw e;
         }
     }
 
     /** Throws an {@link IOException} for a retriable error, and fails the run for any other. */
     static void check(short errorCode, @Nullable String message) throws IOException {
-        Errors error = Errors.forCode(errorCode);
-        String why =
-                message == null || message.isEmpty()
-                        ? error.name() + ": " + error.message()
-                        : message;
-        if (error.exception() instanceof RetriableException) {
-            throw new IOException(why);
-        }
-        if (error != Errors.NONE) {
+        String why = rejection(errorCode, message);
+        if (why != null) {
             throw new BackupException("The cluster rejected the request: %s", why);
         }
+    }
+
+    /** Throws an {@link IOException} for a retriable error, and describes any other. */
+    static @Nullable String rejection(short errorCode, @Nullable String message)
+            throws IOException {
+        Errors error = Errors.forCode(errorCode);
+        if (error.exception() instanceof RetriableException) {
+            throw new IOException(reason(errorCode, message));
+        }
+        return error == Errors.NONE ? null : reason(errorCode, message);
+    }
+
+    static String reason(short errorCode, @Nullable String message) {
+        Errors error = Errors.forCode(errorCode);
+        return message == null || message.isEmpty()
+                ? error.name() + ": " + error.message()
+                : message;
     }
 }

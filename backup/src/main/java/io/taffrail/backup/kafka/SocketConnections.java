@@ -45,12 +45,21 @@ public final class SocketConnections implements Connections {
     private static final long POLL_MS = 1_000;
 
     private final AdminClientConfig config;
+    private final String clientId;
     private final Map<Thread, Selector> selectors = new HashMap<>();
+
+    private boolean isClosed;
+
+    /** The connections of a backup or a restore. */
+    public SocketConnections(Properties settings) {
+        this(settings, "taffrail-backup");
+    }
 
     /**
      * @param settings those of a Kafka client
      */
-    public SocketConnections(Properties settings) {
+    public SocketConnections(Properties settings, String clientId) {
+        this.clientId = clientId;
         config = new AdminClientConfig(settings);
     }
 
@@ -76,6 +85,9 @@ public final class SocketConnections implements Connections {
     }
 
     private synchronized Selector selector() {
+        if (isClosed) {
+            throw new BackupException("The operation was cancelled.");
+        }
         for (Thread ended : selectors.keySet().stream().filter(each -> !each.isAlive()).toList()) {
             Objects.requireNonNull(selectors.remove(ended)).close();
         }
@@ -83,7 +95,7 @@ public final class SocketConnections implements Connections {
     }
 
     /** A broker closes the connection for an API that it does not know, without saying why. */
-    private static void requireBackups(Selector selector, NodeAddress broker) throws IOException {
+    private void requireBackups(Selector selector, NodeAddress broker) throws IOException {
         var request =
                 new ApiVersionsRequestData()
                         .setClientSoftwareName(ApiCatalog.SOFTWARE_NAME)
@@ -110,8 +122,7 @@ public final class SocketConnections implements Connections {
                 log);
     }
 
-    private static ApiMessage send(
-            Selector selector, NodeAddress node, ApiMessage request, short version)
+    private ApiMessage send(Selector selector, NodeAddress node, ApiMessage request, short version)
             throws IOException {
         String id = node.toString();
         if (selector.channel(id) == null) {
@@ -127,7 +138,7 @@ public final class SocketConnections implements Connections {
                 new RequestHeaderData()
                         .setRequestApiKey(api.key())
                         .setRequestApiVersion(version)
-                        .setClientId("taffrail-backup");
+                        .setClientId(clientId);
         selector.send(
                 new NetworkSend(
                         id,
@@ -175,6 +186,7 @@ public final class SocketConnections implements Connections {
 
     @Override
     public synchronized void close() {
+        isClosed = true;
         selectors.values().forEach(Selector::close);
         selectors.clear();
     }

@@ -1,5 +1,5 @@
 /**
- * The requests that a backup or restore sends to a cluster, with their routing and retries.
+ * The requests that a backup, restore or mirror sends to a cluster, with their routing and retries.
  * Thread-safe.
  */
 @NullMarked

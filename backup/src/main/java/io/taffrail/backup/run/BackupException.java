@@ -1,6 +1,6 @@
 package io.taffrail.backup.run;
 
-/** A backup or restore has failed. The message is for the user, and has no credentials. */
+/** A backup, restore or mirror has failed. The message is for the user, and has no credentials. */
 public final class BackupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -20,6 +20,11 @@ public final class Progress {
         status = new Status(phase, 0, total, 0, "");
     }
 
+    /** Describes work without an end, and keeps counting its bytes. */
+    public synchronized void describe(String phase) {
+        status = new Status(phase, 0, 0, status.bytes, status.obstacle);
+    }
+
     public synchronized void advance(long done, long bytes) {
         status =
                 new Status(

@@ -6,6 +6,7 @@ import io.taffrail.kernel.runtime.Sleeper;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
@@ -13,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** The time, randomness, threads and progress of one backup or restore. Thread-safe. */
+/** The time, randomness, threads and progress of one backup, restore or mirror. Thread-safe. */
 public final class Run {
 
     private static final Backoff BACKOFF = new Backoff(50, 2_000);
@@ -40,7 +41,21 @@ public final class Run {
     }
 
     public static Run inRealTime(Limits limits) {
-        return new Run(Clock.system(), Sleeper.SYSTEM, new SecureRandom(), limits);
+        // Each thread keeps sockets and their buffers, which virtual threads would leave to
+        // carriers.
+        var threads =
+                new Sleeper() {
+                    @Override
+                    public void sleep(long ms) {
+                        Sleeper.SYSTEM.sleep(ms);
+                    }
+
+                    @Override
+                    public void start(Runnable task) {
+                        Thread.ofPlatform().daemon().name("copier").start(task);
+                    }
+                };
+        return new Run(Clock.system(), threads, new SecureRandom(), limits);
     }
 
     public Limits limits() {
@@ -69,6 +84,16 @@ public final class Run {
     public void sleep(long ms) {
         sleeper.sleep(ms);
         throwIfCancelled();
+    }
+
+    /** Runs the task on a thread of its own. */
+    public void start(Runnable task) {
+        sleeper.start(task);
+    }
+
+    /** Waits until the future is complete or the time has passed. */
+    public void await(CompletableFuture<?> future, long timeoutMs) {
+        sleeper.await(future, timeoutMs);
     }
 
     private static void throwIfCancelled() {

@@ -25,6 +25,8 @@ final class CopyOptions {
                     "How many partitions or objects to copy at once (default: ${DEFAULT-VALUE}).")
     private int workers = 4;
 
+    private long workerBytes = WORKER_BYTES;
+
     @Option(
             names = "--rate",
             paramLabel = "SIZE",
@@ -38,13 +40,21 @@ final class CopyOptions {
                     "How long to retry an unavailable partition or target (default: ${DEFAULT-VALUE}).")
     private String timeout = "2m";
 
+    /** A mirror's worker has no object in memory, and mostly waits for one of two brokers. */
+    static CopyOptions ofMirror() {
+        var options = new CopyOptions();
+        options.workers = 8;
+        options.workerBytes = WORKER_BYTES / 2;
+        return options;
+    }
+
     Run newRun() {
         long workersMax =
-                Math.max(1, (Runtime.getRuntime().maxMemory() - OTHER_BYTES) / WORKER_BYTES);
+                Math.max(1, (Runtime.getRuntime().maxMemory() - OTHER_BYTES) / workerBytes);
         if (workers < 1 || workers > workersMax) {
             throw new CommandFailure(
-                    "--parallel %d is outside the range 1 to %d. For more, increase TAFFRAIL_HEAP by 32m each."
-                            .formatted(workers, workersMax));
+                    "--parallel %d is outside the range 1 to %d. For more, increase TAFFRAIL_HEAP by %dm each."
+                            .formatted(workers, workersMax, workerBytes >> 20));
         }
         Long bytesPerSecond = rate == null ? Long.valueOf(0) : Units.bytes(rate);
         if (bytesPerSecond == null || (rate != null && bytesPerSecond == 0)) {

@@ -1,4 +1,4 @@
-/** The commands {@code backup} and {@code restore}. */
+/** The commands {@code backup}, {@code restore} and {@code mirror}. */
 @NullMarked
 package io.taffrail.cli.backup;
 

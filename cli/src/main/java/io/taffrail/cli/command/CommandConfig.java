@@ -157,8 +157,15 @@ public final class CommandConfig {
     }
 
     static Properties load(Path file) {
-        String remedy =
-                "Specify the client configuration with %s or %s.".formatted(OPTION, VARIABLE);
+        return load(
+                file,
+                "Specify the client configuration with %s or %s.".formatted(OPTION, VARIABLE));
+    }
+
+    /**
+     * @param remedy what to do if the file cannot be read
+     */
+    public static Properties load(Path file, String remedy) {
         var settings = new Properties();
         settings.putAll(PropertiesText.values(file.toString(), TextFile.read(file, remedy)));
         // Commands that use only HTTP would treat an unknown protocol as plain text.

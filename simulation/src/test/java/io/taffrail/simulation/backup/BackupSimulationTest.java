@@ -40,7 +40,7 @@ class BackupSimulationTest {
         "a deletion ignores indexes, backup.NeededObjects, addIndex, NOTHING",
         "a purge overtakes the copy, backup.Snapshot, checkStart, NOTHING",
         "compaction overtakes the copy of positions, backup.Snapshot, checkEnd, NOTHING",
-        "compaction goes unnoticed, backup.LogScan, checkAndFindCompaction, NOTHING",
+        "compaction goes unnoticed, backup.FetchedBatches, checkAndFindCompaction, NOTHING",
         "the last request of a restore is not sent, backup.PartitionRestore, flush, NOTHING",
         "deleted records return, backup.kafka.Logs, deleteBefore, NOTHING",
     })

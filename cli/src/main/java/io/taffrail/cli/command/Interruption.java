@@ -1,4 +1,4 @@
-package io.taffrail.cli;
+package io.taffrail.cli.command;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * until it has cleaned up. A member that does not leave its group would keep its partitions until
  * its session expires.
  */
-final class Interruption implements AutoCloseable {
+public final class Interruption implements AutoCloseable {
 
     private static final long CLEANUP_MS_MAX = 5_000;
 
@@ -18,7 +18,7 @@ final class Interruption implements AutoCloseable {
     /**
      * @param wake called on another thread
      */
-    Interruption(Runnable wake) {
+    public Interruption(Runnable wake) {
         hook =
                 new Thread(
                         () -> {

@@ -1,0 +1,45 @@
+package io.taffrail.cli.backup;
+
+import io.taffrail.backup.mirror.MirrorOptions;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The topics to which a mirror command applies. */
+final class MirrorSelection {
+
+    @Option(
+            names = {"--topics", "--topic"},
+            split = ",",
+            paramLabel = "PATTERN",
+            description = "Only these topics. * stands for any characters.")
+    private List<String> included = new ArrayList<>();
+
+    @Option(
+            names = "--exclude",
+            split = ",",
+            paramLabel = "PATTERN",
+            description = "Not these topics.")
+    private List<String> excluded = new ArrayList<>();
+
+    /** What is copied besides the topics. */
+    static final class Extras {
+        @Option(
+                names = "--groups",
+                split = ",",
+                paramLabel = "PATTERN",
+                description = "Copy the offsets of only these groups, or of none with ''.")
+        private List<String> groups = new ArrayList<>();
+
+        @Option(names = "--without-acls", description = "Do not copy ACLs and quotas.")
+        private boolean isWithoutAcls;
+    }
+
+    MirrorOptions options() {
+        return options(new Extras());
+    }
+
+    MirrorOptions options(Extras extras) {
+        return new MirrorOptions(included, excluded, extras.groups, !extras.isWithoutAcls);
+    }
+}
