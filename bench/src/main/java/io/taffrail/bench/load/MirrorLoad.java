@@ -3,6 +3,7 @@ package io.taffrail.bench.load;
 import io.taffrail.bench.LoadOptions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -126,13 +127,19 @@ public final class MirrorLoad {
     }
 
     private void measureLag() throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(connection("target"))) {
-            awaitTopic(admin);
+        // A producer's first batches can overtake each other while a partition is being created.
+        for (String side : List.of("source", "target")) {
+            try (Admin admin = Admin.create(connection(side))) {
+                awaitTopic(admin);
+                ends(admin);
+            }
         }
         int rate = options.count("rate", 2_000);
         long warmUpRecords = (long) options.count("warm-up-seconds", 10) * rate;
         long records = warmUpRecords + (long) options.count("seconds", 20) * rate;
         var lagsMs = new Histogram(3);
+        long[] sourceOffsets = new long[Math.toIntExact(records)];
+        long[] targetOffsets = new long[sourceOffsets.length];
         try (var consumer =
                 new KafkaConsumer<>(
                         connection("target"),
@@ -142,7 +149,7 @@ public final class MirrorLoad {
             partitions.forEach(each -> consumer.seek(each, 0));
             var sending =
                     CompletableFuture.runAsync(
-                            () -> send(records, rate),
+                            () -> send(sourceOffsets, rate),
                             task -> Thread.ofPlatform().daemon().start(task));
             long progressNs = System.nanoTime();
             for (long received = 0; received < records; ) {
@@ -151,10 +158,7 @@ public final class MirrorLoad {
                     progressNs = System.nanoTime();
                     ByteBuffer value = ByteBuffer.wrap(record.value());
                     long number = value.getLong();
-                    if (number != record.offset() * partitions.size() + record.partition()) {
-                        throw new IllegalStateException(
-                                "record " + number + " has another offset in the target");
-                    }
+                    targetOffsets[(int) number] = record.offset();
                     if (number >= warmUpRecords) {
                         lagsMs.recordValue((progressNs - value.getLong()) / 1_000_000);
                     }
@@ -164,6 +168,11 @@ public final class MirrorLoad {
             }
             sending.get();
         }
+        int differing = Arrays.mismatch(sourceOffsets, targetOffsets);
+        if (differing >= 0) {
+            throw new IllegalStateException(
+                    "record " + differing + " has another offset in the target");
+        }
         System.out.printf(
                 "p50_ms=%d p99_ms=%d max_ms=%d%n",
                 lagsMs.getValueAtPercentile(50),
@@ -171,22 +180,24 @@ public final class MirrorLoad {
                 lagsMs.getMaxValue());
     }
 
-    /** A failed write shows as a missing record. */
-    private void send(long records, int rate) {
+    /** Stores the offset of each record. A failed write shows as a missing record. */
+    private void send(long[] offsets, int rate) {
         try (var producer = producer("source")) {
             producer.partitionsFor(topic);
             long startedNs = System.nanoTime();
-            for (long number = 0; number < records; number++) {
+            for (int number = 0; number < offsets.length; number++) {
                 long dueNs = startedNs + number * 1_000_000_000L / rate;
                 for (long nowNs = System.nanoTime(); nowNs < dueNs; nowNs = System.nanoTime()) {
                     LockSupport.parkNanos(dueNs - nowNs);
                 }
                 byte[] value =
                         ByteBuffer.allocate(VALUE_BYTES).putLong(number).putLong(dueNs).array();
+                int sent = number;
                 var _ =
                         producer.send(
                                 new ProducerRecord<>(
-                                        topic, (int) (number % partitions.size()), null, value));
+                                        topic, number % partitions.size(), null, value),
+                                (written, _) -> offsets[sent] = written.offset());
             }
         }
     }
