@@ -189,6 +189,10 @@ public final class ProjectionTables {
 
     /** An event that the database cannot store is replaced by a gap event. */
     void insertHistory(List<HistoryEvent> events, String clusterId) {
+        // After a crash, H2 can have some rows of a transaction that did not move the position.
+        batch(
+                "delete from history_event where id = ?",
+                events.stream().map(event -> new Object[] {event.id()}).toList());
         Set<Object> skippedIds = insertEvents(events);
         insertEvents(
                 events.stream()

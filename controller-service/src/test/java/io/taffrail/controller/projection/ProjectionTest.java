@@ -204,6 +204,21 @@ class ProjectionTest {
     }
 
     @Test
+    void historyThatIsAheadOfThePositionDoesNotStopTheProjection() {
+        ask(new CreateTopic("orders", 2, 1, List.of(), Map.of()));
+        writer.write(recorder.changes, 0);
+        long position = log.image().appliedIndex();
+        ask(new CreateTopic("more", 1, 1, List.of(), Map.of()));
+        writer.write(recorder.changes, 0);
+        List<String> history = texts("select kind || id from history_event order by id");
+        jdbc.update("update projection_position set applied_index = ?", position);
+
+        ProjectionDatabase.writer(source, HISTORY_MAX).write(recorder.changes, 0);
+
+        assertThat(texts("select kind || id from history_event order by id")).isEqualTo(history);
+    }
+
+    @Test
     void anImageAloneFillsTheTablesAndTheHistoryRecordsAGap() {
         ask(new CreateTopic("orders", 4, 1, List.of(), Map.of()));
 
