@@ -120,32 +120,22 @@ public final class BackupSimulation {
         site.start(() -> Clients.TOPICS.forEach(operator::createTopic));
         site.join();
         site.injectFaults(3_000 + random.nextInt(12_000));
-        repeat(site, 60, new Clients(site, ledger, random)::write);
-        repeat(site, 100, new Clients(site, ledger, random)::transact);
-        repeat(site, 200, new Clients(site, ledger, random)::importRow);
-        repeat(site, 200, new Clients(site, ledger, random)::process);
+        site.repeat(60, new Clients(site, ledger, random)::write);
+        site.repeat(100, new Clients(site, ledger, random)::transact);
+        site.repeat(200, new Clients(site, ledger, random)::importRow);
+        site.repeat(200, new Clients(site, ledger, random)::process);
         if (random.nextInt(3) == 0) {
-            repeat(site, 12_000, operator::recreateTopic);
+            site.repeat(12_000, operator::recreateTopic);
         }
         for (int i = 0; i < 2; i++) {
-            repeat(
-                    site,
+            site.repeat(
                     100 + random.nextInt(5_000),
                     () -> attempt(site, crashStep(), command -> create(site, command)));
         }
-        repeat(site, 100 + random.nextInt(5_000), () -> attempt(site, crashStep(), this::delete));
+        site.repeat(100 + random.nextInt(5_000), () -> attempt(site, crashStep(), this::delete));
         site.join();
         site.start(() -> complete(site, command -> create(site, command)));
         site.join();
-    }
-
-    private void repeat(Site site, int pauseMsMax, Runnable action) {
-        site.start(() -> {
-            while (site.hasFaults()) {
-                site.sleeper.sleep(1 + random.nextInt(pauseMsMax));
-                action.run();
-            }
-        });
     }
 
     private int crashStep() {

@@ -53,20 +53,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The applications and the operator of a cluster. Batches are built and read by Kafka's classes.
  */
-final class Clients {
+public final class Clients {
 
-    static final String EVENTS = "events";
+    public static final String EVENTS = "events";
     static final String TABLE = "table";
 
     /** The positions of a source, as in Kafka Connect. */
     static final String OFFSETS = "offsets";
 
     /** Its consumer purges it, as in Kafka Streams. */
-    static final String REPARTITION = "repartition";
+    public static final String REPARTITION = "repartition";
 
-    static final List<String> TOPICS = List.of(EVENTS, TABLE, OFFSETS, REPARTITION);
+    public static final List<String> TOPICS = List.of(EVENTS, TABLE, OFFSETS, REPARTITION);
 
-    private static final String GROUP = "group";
+    public static final String GROUP = "group";
     private static final String QUEUE = "queue";
     private static final String TRANSACTIONAL_ID = "transactions";
     private static final int KEYS = 12;
@@ -79,7 +79,7 @@ final class Clients {
     private final List<Write> backlog = new ArrayList<>();
     private @Nullable Write lastAcknowledged;
 
-    Clients(Site site, Ledger ledger, Random random) {
+    public Clients(Site site, Ledger ledger, Random random) {
         this.site = site;
         this.ledger = ledger;
         this.random = random;
@@ -87,11 +87,11 @@ final class Clients {
         this.router = new Router(connections, site.newRun(1_000));
     }
 
-    static boolean isCompacted(String topic) {
+    public static boolean isCompacted(String topic) {
         return topic.equals(TABLE) || topic.equals(OFFSETS);
     }
 
-    void createTopic(String name) {
+    public void createTopic(String name) {
         Map<String, String> settings =
                 new TreeMap<>(Map.of("min.insync.replicas", "2", "segment.ms", "300"));
         settings.putAll(
@@ -115,7 +115,7 @@ final class Clients {
         }
     }
 
-    void recreateTopic() {
+    public void recreateTopic() {
         String name = random.nextBoolean() ? EVENTS : TABLE;
         while (site.image().topic(name) instanceof TopicImage topic) {
             site.world.controllers().propose(new DeleteTopic(topic.id()), _ -> {});
@@ -139,7 +139,7 @@ final class Clients {
     }
 
     /** Writes a record, and sometimes moves a position past an earlier one. */
-    void write() {
+    public void write() {
         attempt(() -> lastAcknowledged = send(next()));
         Write read = lastAcknowledged;
         if (read != null && random.nextInt(6) == 0) {
@@ -152,7 +152,7 @@ final class Clients {
     }
 
     /** Writes a row, and then the position after it. */
-    void importRow() {
+    public void importRow() {
         attempt(() -> {
             Write row = send(next());
             Write position = next(OFFSETS, false);
@@ -162,7 +162,7 @@ final class Clients {
     }
 
     /** Adds to a backlog, and sometimes commits and purges its older part. */
-    void process() {
+    public void process() {
         attempt(() -> backlog.add(send(next(REPARTITION, false))));
         if (backlog.size() > 2 && random.nextInt(4) == 0) {
             List<Write> processed = backlog.subList(0, 1 + random.nextInt(backlog.size()));
@@ -225,7 +225,7 @@ final class Clients {
     }
 
     /** One transaction of a new producer, which aborts that of its predecessor. */
-    void transact() {
+    public void transact() {
         attempt(() -> {
             var init =
                     new InitProducerIdRequestData()

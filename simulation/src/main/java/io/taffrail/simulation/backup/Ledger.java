@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 
 /** What the clients of the original cluster have written, and which of it a backup must have. */
-final class Ledger {
+public final class Ledger {
 
     /** The time of something that has not happened. */
     static final long NEVER = Long.MAX_VALUE;
@@ -95,6 +95,18 @@ final class Ledger {
      */
     void onMoved(Mark mark, PartitionRef partition, long offset, long acknowledgedNs) {
         positions.add(new Position(mark, partition, offset, acknowledgedNs));
+    }
+
+    /** The partition to which the record with that number was sent. */
+    public PartitionRef partitionOf(int number) {
+        return Objects.requireNonNull(writes.get(number)).partition;
+    }
+
+    public List<Long> acknowledgedOffsets(PartitionRef partition) {
+        return writes.values().stream()
+                .filter(each -> each.partition.equals(partition) && each.acknowledgedNs != NEVER)
+                .map(Write::offset)
+                .toList();
     }
 
     void check(Point point, PartitionRef partition, boolean isCompacted, Restored restored) {

@@ -33,9 +33,10 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
-/** One cluster in its own virtual time, with threads for its blocking clients. */
-final class Site implements AutoCloseable {
+/** One cluster in virtual time, with threads for its blocking clients. */
+public final class Site implements AutoCloseable {
 
     static final long MS = 1_000_000;
 
@@ -47,9 +48,9 @@ final class Site implements AutoCloseable {
     private static final Set<SimFaults.Kind> EXCLUDED =
             Set.of(SimFaults.Kind.WIPE, SimFaults.Kind.ROT, SimFaults.Kind.CLOCK);
 
-    final SimWorld world;
-    final Clock clock;
-    final Sleeper sleeper;
+    public final SimWorld world;
+    public final Clock clock;
+    public final Sleeper sleeper;
 
     private final Random random;
     private final SimFaults faults;
@@ -60,12 +61,23 @@ final class Site implements AutoCloseable {
     private int running;
     private boolean hasFaults;
 
-    Site(Random random, int brokers) {
+    public Site(Random random, int brokers) {
+        this(random, brokers, null);
+    }
+
+    /**
+     * @param other a site whose time and threads it shares, so that a client can use both
+     */
+    public Site(Random random, int brokers, @Nullable Site other) {
         this.random = random;
-        world = SimWorld.of(random, brokers, new ClusterChecker(brokers, 0, 1), true);
+        var checker = new ClusterChecker(brokers, 0, 1);
+        world =
+                other == null
+                        ? SimWorld.of(random, brokers, checker, true)
+                        : SimWorld.of(other.world.scheduler(), random, brokers, checker, true);
         faults = new SimFaults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
         clock = new SimClock(world.scheduler());
-        threads = new SimThreads(world.scheduler());
+        threads = other == null ? new SimThreads(world.scheduler()) : other.threads;
         clients = new SimProcess(world.scheduler());
         sleeper = threads.of(clients);
         world.controllers().propose(new CreateCluster(), _ -> {});
@@ -87,15 +99,15 @@ final class Site implements AutoCloseable {
         join();
     }
 
-    MetadataImage image() {
+    public MetadataImage image() {
         return world.controllers().image();
     }
 
-    NodeAddress gateway() {
+    public NodeAddress gateway() {
         return gateway.address();
     }
 
-    Run newRun(int objectBytes) {
+    public Run newRun(int objectBytes) {
         return new Run(
                 clock,
                 sleeper,
@@ -112,7 +124,7 @@ final class Site implements AutoCloseable {
     }
 
     /** The sockets of a new client. */
-    Connections connect() {
+    public Connections connect() {
         NodeClient client =
                 new SimTransport(world.network(), nextNode++, clients, () -> "client").newClient();
         return new Connections() {
@@ -142,7 +154,7 @@ final class Site implements AutoCloseable {
     }
 
     /** Starts a thread, for which {@link #join} waits. */
-    void start(Runnable task) {
+    public void start(Runnable task) {
         running++;
         sleeper.start(() -> {
             task.run();
@@ -150,7 +162,7 @@ final class Site implements AutoCloseable {
         });
     }
 
-    void join() {
+    public void join() {
         runUntil(() -> running == 0);
     }
 
@@ -164,12 +176,22 @@ final class Site implements AutoCloseable {
         }
     }
 
-    boolean hasFaults() {
+    /** Repeats the action on a thread of its own, for as long as there are faults. */
+    public void repeat(int pauseMsMax, Runnable action) {
+        start(() -> {
+            while (hasFaults) {
+                sleeper.sleep(1 + random.nextInt(pauseMsMax));
+                action.run();
+            }
+        });
+    }
+
+    public boolean hasFaults() {
         return hasFaults;
     }
 
     /** Injects faults for that long, and then repairs their effects. */
-    void injectFaults(long durationMs) {
+    public void injectFaults(long durationMs) {
         hasFaults = true;
         long untilMs = clock.nowMs() + durationMs;
         int everyMs = 200 + random.nextInt(2_000);

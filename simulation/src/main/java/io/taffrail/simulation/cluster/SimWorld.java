@@ -24,7 +24,21 @@ public record SimWorld(
     /** Creates a world whose brokers are not started yet. */
     public static SimWorld of(
             Random seeds, int brokers, ClusterChecker checker, boolean isCompacted) {
-        var scheduler = new SimScheduler(new Random(seeds.nextLong()));
+        return of(
+                new SimScheduler(new Random(seeds.nextLong())),
+                seeds,
+                brokers,
+                checker,
+                isCompacted);
+    }
+
+    /** Creates such a world with its own network, in the time of that scheduler. */
+    public static SimWorld of(
+            SimScheduler scheduler,
+            Random seeds,
+            int brokers,
+            ClusterChecker checker,
+            boolean isCompacted) {
         var network = new SimNetwork(scheduler, new Random(seeds.nextLong()));
         var world =
                 new SimWorld(
