@@ -66,6 +66,38 @@ class MovingFromKafkaTest {
         }
     }
 
+    @Test
+    void clientsReturnAfterAMirrorAndEachRecordIsCopiedBackOnce() throws Exception {
+        try (Standalone kafka = Standalone.start(withAcls("kafka"));
+                Standalone taffrail = Standalone.start(withAcls("taffrail"));
+                var example = Example.copy("moving-from-kafka", taffrail)) {
+            String old = " -b " + kafka.bootstrapServers();
+            String there = " -b " + taffrail.bootstrapServers();
+            String source = " --source-config kafka.properties" + there;
+            example.follow("export PATH=$PATH:" + tools(), "");
+            example.follow(
+                    "sed -i s/localhost:29092/" + kafka.bootstrapServers() + "/ kafka.properties",
+                    "");
+            example.follow("taffrail topic create orders -p 3" + old, "created orders");
+            write(example, 1, 300, old);
+            example.follow("taffrail mirror run" + source + " >mirror.log 2>&1 &", "");
+            example.follow(
+                    "until taffrail mirror promote"
+                            + source
+                            + " 2>/dev/null; do sleep 1; done; kill $!",
+                    "promoted 1 topic");
+            write(example, 301, 400, there);
+
+            example.follow(
+                    "TAFFRAIL_CONFIG=taffrail.properties taffrail connect worker.properties >worker.log 2>&1 &",
+                    "");
+            example.follow("./move back", "Newer records are being copied to Kafka.");
+            example.follow("./move to kafka", "kafka has all records");
+
+            example.follow("taffrail consume orders" + old + COUNTS, "400 1");
+        }
+    }
+
     private UpOptions withAcls(String name) {
         return new UpOptions(data.resolve(name), 0, 0, "127.0.0.1", WITH_ACLS);
     }
