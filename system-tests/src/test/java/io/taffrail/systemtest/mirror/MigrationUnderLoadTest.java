@@ -242,7 +242,7 @@ class MigrationUnderLoadTest {
                 .groupBy(
                         (_, payment) -> "cents-" + payment[payment.length - 1] / 2,
                         Grouped.with("by-cents", Serdes.String(), Serdes.ByteArray()))
-                .count(Materialized.as("counts"))
+                .count(Materialized.<String, Long>as(new FileStores("counts")))
                 .toStream()
                 .mapValues(count -> Long.toString(count))
                 .to("totals", Produced.with(Serdes.String(), Serdes.String()));
