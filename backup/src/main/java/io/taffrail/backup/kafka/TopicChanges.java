@@ -1,5 +1,6 @@
 package io.taffrail.backup.kafka;
 
+import io.taffrail.kernel.metadata.ConfigResource;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
-import io.taffrail.kernel.metadata.ConfigResource;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
