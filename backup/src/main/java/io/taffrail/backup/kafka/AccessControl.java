@@ -48,6 +48,14 @@ public final class AccessControl {
             byte operation,
             byte permission) {
 
+        public boolean allowsOnTopic(String topic) {
+            return permission == AclPermissionType.ALLOW.code()
+                    && resourceType == ResourceType.TOPIC.code()
+                    && (patternType == PatternType.PREFIXED.code()
+                            ? topic.startsWith(resource)
+                            : resource.equals("*") || resource.equals(topic));
+        }
+
         @Override
         public String toString() {
             return "%s %s %s on %s %s%s from %s"

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLException;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -30,6 +32,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.SendBuilder;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
@@ -61,13 +64,26 @@ public final class SocketConnections implements Connections {
     public SocketConnections(Properties settings, String clientId) {
         this.clientId = clientId;
         config = new AdminClientConfig(settings);
+        try {
+            if (config.getPassword(SaslConfigs.SASL_JAAS_CONFIG) != null) {
+                JaasContext.loadClientContext(config.values());
+            }
+        } catch (RuntimeException e) {
+            // The parser's message can have a part of the password.
+            throw new BackupException(
+                    "Cannot parse sasl.jaas.config. Use …ScramLoginModule required username=\"…\" password=\"…\";");
+        }
     }
 
     @Override
     public List<NodeAddress> bootstrapServers() {
-        return config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG).stream()
-                .map(server -> NodeAddress.parse(server.replaceFirst("^\\w+://", "")))
-                .toList();
+        try {
+            return config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG).stream()
+                    .map(server -> NodeAddress.parse(server.replaceFirst("^\\w+://", "")))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw new BackupException("Cannot connect: %s.", String.valueOf(e.getMessage()));
+        }
     }
 
     @Override
@@ -170,9 +186,12 @@ public final class SocketConnections implements Connections {
             selector.poll(POLL_MS);
             ChannelState closed = selector.disconnected().get(id);
             if (closed != null && closed.exception() != null) {
+                Throwable cause = closed.exception().getCause();
                 throw new BackupException(
-                        "Cannot authenticate at %s: %s",
-                        id, String.valueOf(closed.exception().getMessage()));
+                        "Cannot authenticate at %s: %s%s",
+                        id,
+                        String.valueOf(closed.exception().getMessage()),
+                        cause instanceof SSLException ? ": " + cause.getMessage() : "");
             }
             if (closed != null) {
                 throw new IOException(

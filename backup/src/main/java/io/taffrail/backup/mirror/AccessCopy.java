@@ -4,20 +4,30 @@ import io.taffrail.backup.RestorePlan;
 import io.taffrail.backup.kafka.AccessControl;
 import io.taffrail.backup.kafka.AccessControl.Acl;
 import io.taffrail.backup.kafka.AccessControl.Quota;
+import io.taffrail.backup.kafka.PublicCluster.Layout;
 import io.taffrail.backup.run.BackupException;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Copies ACLs and quotas. It applies what has changed in the source since its last call, so the
- * target keeps those of its own. Used by one thread.
+ * target keeps those of its own. Once clients have moved, access belongs to the target's operators,
+ * and nothing is copied. Used by one thread.
  */
 final class AccessCopy {
 
+    private final Clusters clusters;
     private final AccessControl source;
     private final AccessControl target;
     private final Notes notes;
@@ -25,6 +35,7 @@ final class AccessCopy {
     private Map<Quota, Double> quotas = Map.of();
 
     AccessCopy(Clusters clusters) {
+        this.clusters = clusters;
         this.source = new AccessControl(clusters.source());
         this.target = new AccessControl(clusters.target());
         this.notes = clusters.notes();
@@ -45,6 +56,9 @@ final class AccessCopy {
                 "source",
                 () -> {
                     Set<Acl> current = source.acls();
+                    if (haveClientsMoved()) {
+                        return;
+                    }
                     part("ACLs", "target", () -> copyAcls(current, isDryRun));
                 });
         part(
@@ -52,8 +66,27 @@ final class AccessCopy {
                 "source",
                 () -> {
                     Map<Quota, Double> current = source.quotas();
+                    if (haveClientsMoved()) {
+                        return;
+                    }
                     part("Quotas", "target", () -> copyQuotas(current, isDryRun));
                 });
+    }
+
+    /** Called after the source is read, so that a revocation after a promotion is never copied. */
+    private boolean haveClientsMoved() throws IOException {
+        Layout layout = clusters.source().layout();
+        // A topic that the source has deleted is promoted only to keep its records.
+        Optional<MirroredTopic> promoted =
+                MirroredTopic.allIn(clusters.router().refresh()).stream()
+                        .filter(each -> each.isPromoted() && each.isFrom(layout))
+                        .filter(each -> layout.topics().containsKey(each.name()))
+                        .findFirst();
+        promoted.ifPresent(topic ->
+                notes.add(
+                        "ACLs and quotas are no longer copied, because topic %s is promoted. Change them in both clusters."
+                                .formatted(topic.name())));
+        return promoted.isPresent();
     }
 
     /** A cluster may have no authorizer, or deny the request. */
@@ -72,6 +105,7 @@ final class AccessCopy {
             return;
         }
         Set<Acl> own = target.acls();
+        noteEffects(current);
         if (!isDryRun) {
             target.add(
                             current.stream()
@@ -95,6 +129,37 @@ final class AccessCopy {
             }
         }
         acls = current;
+    }
+
+    /** The same ACLs can allow more in the target than in the source. */
+    private void noteEffects(Set<Acl> current) {
+        Set<String> groups = new TreeSet<>();
+        Set<String> opened = new TreeSet<>();
+        MetadataImage image = clusters.router().image();
+        List<String> ownTopics =
+                image.topics().stream()
+                        .map(TopicImage::name)
+                        .filter(name -> !TopicPlan.isInternal(name))
+                        .filter(name ->
+                                !image.configs(ConfigResource.topic(name))
+                                        .containsKey(MirrorConfigs.SOURCE))
+                        .toList();
+        for (Acl acl : current) {
+            if (acl.principal().startsWith(Principal.GROUP + ":")) {
+                groups.add(acl.principal());
+            }
+            ownTopics.stream().filter(acl::allowsOnTopic).forEach(opened::add);
+        }
+        if (!groups.isEmpty()) {
+            notes.add(
+                    "ACLs name %s, whose members are not copied. Give the users the same groups in the target, or denials do not apply to them."
+                            .formatted(RestorePlan.listed(groups)));
+        }
+        if (!opened.isEmpty()) {
+            notes.add(
+                    "The source's ACLs also grant access to these topics of the target: %s. To prevent that, use --without-acls."
+                            .formatted(RestorePlan.listed(opened)));
+        }
     }
 
     private void copyQuotas(Map<Quota, Double> current, boolean isDryRun) throws IOException {

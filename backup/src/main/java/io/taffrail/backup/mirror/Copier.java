@@ -9,13 +9,14 @@ import io.taffrail.kernel.mirror.MirrorStatus;
 import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the topics of the target and their records equal to the source's, and reports its status.
@@ -36,6 +37,9 @@ final class Copier implements AutoCloseable {
     private final TopicChanges changes;
     private final Set<String> problems = new HashSet<>();
     private volatile Map<UUID, MirrorStatus> reported = Map.of();
+
+    /** Why the first of the selected topics that have no copy is not copied. */
+    private volatile @Nullable String omitted;
 
     // Only the thread that follows the topics uses these.
     private Router.Metadata metadata;
@@ -158,8 +162,6 @@ final class Copier implements AutoCloseable {
     private boolean apply(TopicPlan plan) throws IOException {
         Notes notes = clusters.notes();
         plan.notes.forEach(notes::add);
-        BiConsumer<String, String> omit = (topic, why) -> notes.add(omission(topic, why));
-        plan.omitted.forEach(omit);
         changes.configure(plan.changed)
                 .forEach((topic, why) ->
                         notes.add(
@@ -170,7 +172,13 @@ final class Copier implements AutoCloseable {
                         notes.add(
                                 "The new partitions of topic %s are not copied: %s"
                                         .formatted(topic, why)));
-        changes.create(plan.created, false).forEach(omit);
+        plan.omitted.putAll(changes.create(plan.created, false));
+        List<String> omissions =
+                plan.omitted.entrySet().stream()
+                        .map(each -> omission(each.getKey(), each.getValue()))
+                        .toList();
+        omissions.forEach(notes::add);
+        omitted = omissions.isEmpty() ? null : omissions.getFirst();
         return !plan.changed.isEmpty() || !plan.grown.isEmpty() || !plan.created.isEmpty();
     }
 
@@ -195,7 +203,7 @@ final class Copier implements AutoCloseable {
 
     private void report() {
         reported = statusLog.read();
-        Map<UUID, MirrorStatus> statuses = copies.statuses(reported);
+        Map<UUID, MirrorStatus> statuses = withOmission(copies.statuses(reported));
         statusLog.write(statuses);
         copies.onReported(statuses);
         Set<String> current = new LinkedHashSet<>();
@@ -218,6 +226,18 @@ final class Copier implements AutoCloseable {
                 .describe(
                         "mirroring %d of the source's topics, %d records behind"
                                 .formatted(statuses.size(), lag));
+    }
+
+    /** A topic without a copy has no status, so the first partition reports it. */
+    private Map<UUID, MirrorStatus> withOmission(Map<UUID, MirrorStatus> statuses) {
+        String sentence = omitted;
+        UUID first = statuses.keySet().stream().findFirst().orElse(null);
+        Map<UUID, MirrorStatus> all = new LinkedHashMap<>(statuses);
+        if (sentence != null && first != null) {
+            all.computeIfPresent(
+                    first, (_, status) -> status.orWith(new Problem(Problem.Kind.OTHER, sentence)));
+        }
+        return all;
     }
 
     @Override

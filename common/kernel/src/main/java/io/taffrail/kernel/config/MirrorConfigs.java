@@ -7,6 +7,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ public final class MirrorConfigs {
     public static final String IN_PROGRESS = "mirror.in.progress";
 
     public static final Set<String> NAMES = Set.of(SOURCE, IN_PROGRESS);
+
+    public static final String NEED_SUPER_USER =
+            "only a super user can change mirror.source and mirror.in.progress: leave them out, or use `taffrail mirror` as a super user";
 
     private MirrorConfigs() {}
 
@@ -46,6 +50,17 @@ public final class MirrorConfigs {
 
     public static boolean isMirrored(Map<String, String> overrides) {
         return Boolean.parseBoolean(overrides.getOrDefault(IN_PROGRESS, "").strip());
+    }
+
+    /**
+     * @param changes new values by name; null deletes a setting
+     */
+    public static boolean areChangedBy(
+            MetadataImage image, String topic, Map<String, @Nullable String> changes) {
+        Map<String, String> own = image.configs(ConfigResource.topic(topic));
+        return NAMES.stream()
+                .filter(changes::containsKey)
+                .anyMatch(name -> !Objects.equals(changes.get(name), own.get(name)));
     }
 
     /** The overrides that describe the topic itself, and that a copy of its definition may have. */

@@ -6,6 +6,7 @@ import static io.taffrail.kernel.access.Operation.DESCRIBE_CONFIGS;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.DeadLetterPermissions;
+import io.taffrail.kernel.config.MirrorConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -144,6 +145,12 @@ final class ConfigAccessRules {
             Map<String, @Nullable String> changes) {
         if (!isAllowed(context, ALTER_CONFIGS, type, name)) {
             return Denial.of(context, ALTER_CONFIGS, type, name);
+        }
+        if (type == ConfigResource.Type.TOPIC.id()
+                && !context.access().isUnlimited()
+                && MirrorConfigs.areChangedBy(context.image(), name, changes)) {
+            return new Denial(
+                    Errors.TOPIC_AUTHORIZATION_FAILED.code(), MirrorConfigs.NEED_SUPER_USER);
         }
         String written =
                 type == ConfigResource.Type.GROUP.id()

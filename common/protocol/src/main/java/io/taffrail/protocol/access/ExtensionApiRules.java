@@ -162,7 +162,7 @@ final class ExtensionApiRules {
                         : new AuthorizationResult.Rejected(
                                 rejection.apply(
                                         Errors.CLUSTER_AUTHORIZATION_FAILED.code(),
-                                        "%s is not authorized to back up or restore the cluster: use one of its super.users"
+                                        "%s is not authorized to back up, restore or mirror into the cluster: use one of its super.users"
                                                 .formatted(context.access().caller().principal())));
     }
 

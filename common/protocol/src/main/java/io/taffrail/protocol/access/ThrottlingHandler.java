@@ -7,7 +7,9 @@ import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.server.RequestQuota;
 import io.taffrail.protocol.wire.Api;
+import io.taffrail.protocol.wire.RestoredRecords;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -45,7 +47,7 @@ final class ThrottlingHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        if (!quotas.areSet() || exchange.isFromNode()) {
+        if (!quotas.areSet() || exchange.isFromNode() || isCopy(exchange)) {
             handler.handle(exchange);
             return;
         }
@@ -61,6 +63,13 @@ final class ThrottlingHandler implements ApiHandler {
         }
         handler.handle(exchange.translated(exchange.version(), request, usage::respond));
         usage.onHandled();
+    }
+
+    /** A restore or a mirror copies the default quota too, which is meant for one application. */
+    private static boolean isCopy(Exchange exchange) {
+        return exchange.request(ApiMessage.class) instanceof ProduceRequestData produce
+                && RestoredRecords.areIn(produce)
+                && exchange.access().isUnlimited();
     }
 
     private long nowMs() {

@@ -42,7 +42,9 @@ final class TopicAccessRules {
         AuthorizedParts<CreatableTopic> topics =
                 AuthorizedParts.of(
                         request.topics(),
-                        topic -> hasClusterPermission || context.allowsTopic(CREATE, topic.name()));
+                        topic ->
+                                (hasClusterPermission || context.allowsTopic(CREATE, topic.name()))
+                                        && !lacksSuperUser(context, topic));
         if (topics != null) {
             topics.removeDeniedFrom(request.topics());
         }
@@ -79,7 +81,16 @@ final class TopicAccessRules {
         return new CreatableTopicResult()
                 .setName(topic.name())
                 .setErrorCode(DENIED)
-                .setErrorMessage(context.denialMessage(CREATE, ResourceKind.TOPIC, topic.name()));
+                .setErrorMessage(
+                        lacksSuperUser(context, topic)
+                                ? MirrorConfigs.NEED_SUPER_USER
+                                : context.denialMessage(CREATE, ResourceKind.TOPIC, topic.name()));
+    }
+
+    private static boolean lacksSuperUser(AuthorizationContext context, CreatableTopic topic) {
+        return !context.access().isUnlimited()
+                && topic.configs().stream()
+                        .anyMatch(each -> MirrorConfigs.NAMES.contains(each.name()));
     }
 
     static AuthorizationResult delete(AuthorizationContext context) {
