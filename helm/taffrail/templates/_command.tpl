@@ -39,6 +39,7 @@ env:
 {{- end }}
   # For `kubectl exec`.
   - {name: TAFFRAIL_CONFIG, value: /tmp/client.properties}
+  - {name: TAFFRAIL_BROKERS, value: {{ include "taffrail.bootstrap" $root | quote }}}
   - name: CLIENT_PROPERTIES
     value: |
       bootstrap.servers={{ include "taffrail.bootstrap" $root }}

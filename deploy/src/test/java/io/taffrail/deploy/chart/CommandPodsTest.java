@@ -63,6 +63,9 @@ class CommandPodsTest {
                 .isEqualTo("ours");
         assertThat((String) mirror.container("command", 2)).contains("`escaped MIRROR_PASSWORD`");
         assertThat((String) mirror.env("CLIENT_PROPERTIES")).contains("security.protocol=SASL_SSL");
+        // The image's own value would override the file in `kubectl exec`.
+        assertThat((String) mirror.env("CLIENT_PROPERTIES"))
+                .contains("bootstrap.servers=" + mirror.env("TAFFRAIL_BROKERS") + "\n");
         assertThat(mirror.pod("volumes", "authority", "secret", "items"))
                 .hasToString("[{key=ca.crt, path=ca.crt}]");
     }
