@@ -138,6 +138,13 @@ class SqlEngineTest {
     }
 
     @Test
+    void eachThreadHasTheMemoryThatTheEngineRequires() {
+        assertThat(new EngineLimits(64 << 20, 16, directory).threads()).isOne();
+        assertThat(new EngineLimits(512 << 20, 16, directory).threads()).isEqualTo(4);
+        assertThat(new EngineLimits(8L << 30, 16, directory).threads()).isEqualTo(16);
+    }
+
+    @Test
     void aStatementStopsWhenNoMoreRowsAreWanted() {
         topics.with(
                 "endless",
