@@ -157,6 +157,7 @@ class LogScanTest {
                     requests < changedAt ? 0 : changedEpoch,
                     requests == changedAt && changedEpoch == 0,
                     offset > end,
+                    -1,
                     0,
                     end,
                     end,

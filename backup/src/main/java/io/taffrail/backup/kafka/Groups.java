@@ -3,8 +3,10 @@ package io.taffrail.backup.kafka;
 import io.taffrail.backup.kafka.Administration.Commit;
 import io.taffrail.protocol.client.NodeAddress;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -34,7 +42,19 @@ public final class Groups {
 
     private final PublicCluster cluster;
 
-    public record Group(NodeAddress coordinator, boolean hasMembers, boolean isShareGroup) {}
+    /**
+     * @param protocolType empty if it has never had members
+     */
+    public record Group(NodeAddress coordinator, boolean hasMembers, String protocolType) {
+
+        public boolean hasHadMembers() {
+            return !protocolType.isEmpty();
+        }
+
+        public boolean isShareGroup() {
+            return protocolType.equals("share");
+        }
+    }
 
     public Groups(PublicCluster cluster) {
         this.cluster = cluster;
@@ -54,10 +74,62 @@ public final class Groups {
                         new Group(
                                 node,
                                 !WITHOUT_MEMBERS.contains(each.groupState()),
-                                each.protocolType().equals("share")));
+                                each.protocolType()));
             }
         }
         return groups;
+    }
+
+    /**
+     * The topics whose partitions are assigned to the group's members. A classic group shows none
+     * during a rebalance, and neither does a group that the user may not describe.
+     */
+    public Set<String> assignedTopics(String name, Group group) throws IOException {
+        Set<String> topics = new HashSet<>();
+        if (!group.hasMembers() || !group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)) {
+            return topics;
+        }
+        NodeAddress node = group.coordinator();
+        var classic = new DescribeGroupsRequestData().setGroups(List.of(name));
+        var described =
+                cluster.send(node, classic, 5, DescribeGroupsResponseData.class)
+                        .groups()
+                        .getFirst();
+        throwIfRetriable(name, described.errorCode());
+        described.members().forEach(each -> topics.addAll(topicsIn(each.memberAssignment())));
+        // DescribeGroups has no members for a group of the consumer protocol.
+        if (described.members().isEmpty()
+                && cluster.supports(node, ApiKeys.CONSUMER_GROUP_DESCRIBE, 0)) {
+            var request = new ConsumerGroupDescribeRequestData().setGroupIds(List.of(name));
+            for (var each :
+                    cluster.send(node, request, 0, ConsumerGroupDescribeResponseData.class)
+                            .groups()) {
+                throwIfRetriable(name, each.errorCode());
+                each.members().stream()
+                        .flatMap(member -> member.assignment().topicPartitions().stream())
+                        .forEach(topic -> topics.add(topic.topicName()));
+            }
+        }
+        return topics;
+    }
+
+    private static List<String> topicsIn(byte[] assignment) {
+        try {
+            return ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(assignment))
+                    .partitions()
+                    .stream()
+                    .map(TopicPartition::topic)
+                    .toList();
+        } catch (RuntimeException e) {
+            // Clients write these bytes, which are empty during a rebalance.
+            return List.of();
+        }
+    }
+
+    private static void throwIfRetriable(String group, short error) throws IOException {
+        if (Errors.forCode(error).exception() instanceof RetriableException) {
+            throw new IOException("group " + group + ": " + Router.reason(error, null));
+        }
     }
 
     /**
@@ -179,9 +251,7 @@ public final class Groups {
                 }
             }
         }
-        if (Errors.forCode(error).exception() instanceof RetriableException) {
-            throw new IOException("group " + group.groupId() + ": " + Router.reason(error, null));
-        }
+        throwIfRetriable(group.groupId(), error);
         return new Outcome<>(error, null, commits);
     }
 
@@ -201,9 +271,7 @@ public final class Groups {
                         .filter(code -> code != Errors.NONE.code())
                         .findFirst()
                         .orElse(Errors.NONE.code());
-        if (Errors.forCode(error).exception() instanceof RetriableException) {
-            throw new IOException("group " + group + ": " + Router.reason(error, null));
-        }
+        throwIfRetriable(group, error);
         return error == Errors.UNKNOWN_MEMBER_ID.code()
                 ? new Outcome<>(Errors.NONE.code(), null, false)
                 : new Outcome<>(error, null, true);

@@ -46,6 +46,9 @@ public final class LogRequests {
     /** The first version of Fetch that identifies topics by id. */
     static final int FETCH_BY_ID = 13;
 
+    /** The first version of ListOffsets that has {@link Logs#EARLIEST_LOCAL}. */
+    static final int LIST_LOCAL = 8;
+
     private static final byte READ_UNCOMMITTED = 0;
     private static final byte READ_COMMITTED = 1;
 
@@ -150,6 +153,7 @@ public final class LogRequests {
                 false,
                 data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
                         || data.divergingEpoch().endOffset() >= 0,
+                data.divergingEpoch().endOffset(),
                 data.logStartOffset(),
                 data.lastStableOffset(),
                 data.highWatermark(),
@@ -193,7 +197,9 @@ public final class LogRequests {
             request.topics().add(topic);
         }
         Map<Key, Outcome<Long>> found = new HashMap<>();
-        for (var topic : sender.send(leader, request, 7, ListOffsetsResponseData.class).topics()) {
+        int version = which == Logs.EARLIEST_LOCAL ? LIST_LOCAL : 7;
+        for (var topic :
+                sender.send(leader, request, version, ListOffsetsResponseData.class).topics()) {
             for (var each : topic.partitions()) {
                 found.put(
                         new Key(topic.name(), each.partitionIndex()),

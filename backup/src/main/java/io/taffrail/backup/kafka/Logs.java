@@ -21,6 +21,9 @@ public final class Logs implements LogSource {
     public static final long LATEST = -1;
     public static final long STABLE = Long.MIN_VALUE;
 
+    /** The first offset that Kafka's tiered storage has not removed from the broker's disk. */
+    static final long EARLIEST_LOCAL = -4;
+
     private static final int WAIT_MS = 500;
     private static final int TIMEOUT_MS = 30_000;
 
@@ -32,23 +35,31 @@ public final class Logs implements LogSource {
      *
      * @param isRetried whether an attempt failed, so that the leader may be another process now
      * @param isMismatched whether the log does not continue the reader's copy at that offset
+     * @param epochEndOffset where the epochs after the reader's begin in a mismatched log, or -1
      * @param batches the last may be truncated
      */
     public record Fetched(
             int leaderEpoch,
             boolean isRetried,
             boolean isMismatched,
+            long epochEndOffset,
             long startOffset,
             long stableOffset,
             long highWatermark,
             ByteBuffer batches,
             List<Aborted> aborted) {
 
+        /** Whether it has no batches, although the log continues after that offset. */
+        public boolean isEmptyBeforeEnd(long offset) {
+            return !batches.hasRemaining() && offset < stableOffset;
+        }
+
         public Fetched with(boolean wasRetried, ByteBuffer otherBatches) {
             return new Fetched(
                     leaderEpoch,
                     wasRetried,
                     isMismatched,
+                    epochEndOffset,
                     startOffset,
                     stableOffset,
                     highWatermark,

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -206,6 +207,36 @@ public final class PublicCluster {
     /** Whether compaction leaves offsets that no batch covers, as it does in Kafka. */
     public boolean hasHoles(NodeAddress node) throws IOException {
         return versionsOf(node).apiKeys().find(ApiCatalog.EXPORT_METADATA) == null;
+    }
+
+    /**
+     * Whether compaction has removed all batches between the two offsets, which a fetch does not
+     * mention. A partition is also empty if others have used up the response, if the client is
+     * throttled, or if its segment is remote, so each of these is ruled out.
+     */
+    public boolean isHole(Leader leader, PartitionRef partition, long offset, long endOffset)
+            throws IOException {
+        NodeAddress node = leader.address();
+        if (!hasHoles(node)) {
+            return false;
+        }
+        var read = new Read(partition, leader.epoch(), offset, -1, 1);
+        Outcome<Fetched> alone =
+                Objects.requireNonNull(fetch(node, List.of(read), 1).get(partition));
+        // A throttled response has no stable offset.
+        if (alone.hasFailed()
+                || alone.value().batches().hasRemaining()
+                || alone.value().stableOffset() < endOffset) {
+            return false;
+        }
+        if (!supports(node, ApiKeys.LIST_OFFSETS, LogRequests.LIST_LOCAL)) {
+            return true;
+        }
+        Outcome<Long> localStart =
+                Objects.requireNonNull(
+                        offsets(node, Map.of(partition, leader.epoch()), Logs.EARLIEST_LOCAL)
+                                .get(partition));
+        return !localStart.hasFailed() && localStart.value() <= offset;
     }
 
     /** See {@link LogRequests#offsets}. */

@@ -64,10 +64,10 @@ record Chunk(List<Batch> batches, long endOffset, boolean isCompacted, int sizeB
         return batches.stream().flatMap(each -> Stream.ofNullable(each.records()));
     }
 
-    @Nullable Batch endingAt(long offset) {
+    @Nullable Batch containing(long offset) {
         for (Batch batch : batches.reversed()) {
-            if (batch.endOffset() <= offset) {
-                return batch.endOffset() == offset ? batch : null;
+            if (batch.baseOffset() <= offset) {
+                return offset < batch.endOffset() ? batch : null;
             }
         }
         return null;

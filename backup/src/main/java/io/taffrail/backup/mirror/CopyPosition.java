@@ -19,9 +19,12 @@ final class CopyPosition {
 
     private static final String REMEDY = " Delete the topic in the target to copy it again.";
 
+    /** Kafka Streams deletes these records as soon as it has processed them. */
+    private static final String PURGED_SUFFIX = "-repartition";
+
     long offset = UNKNOWN;
 
-    /** The source's leader epoch and checksum of the batch that ends at the offset. */
+    /** The source's leader epoch and checksum of the batch with the last copied offset. */
     int lastEpoch = UNKNOWN;
 
     int lastCrc;
@@ -118,8 +121,8 @@ final class CopyPosition {
     }
 
     void advance(Chunk chunk, long to) {
-        if (to > offset) {
-            Chunk.Batch last = chunk.endingAt(to);
+        Chunk.Batch last = chunk.containing(to - 1);
+        if (to > offset || (to == offset && last != null)) {
             offset = to;
             lastEpoch = last == null ? UNKNOWN : last.epoch();
             lastCrc = last == null ? 0 : last.crc();
@@ -132,7 +135,7 @@ final class CopyPosition {
      * transaction marker.
      */
     boolean contradicts(Chunk chunk, boolean isCompacted) {
-        Chunk.Batch last = lastEpoch < 0 ? null : chunk.endingAt(offset);
+        Chunk.Batch last = lastEpoch < 0 ? null : chunk.containing(offset - 1);
         return last != null
                 && (last.epoch() != lastEpoch
                         || (!isCompacted
@@ -163,11 +166,22 @@ final class CopyPosition {
     }
 
     void onGap(long fromOffset, long endOffset, long nowMs) {
-        problem =
-                new Problem(
-                        Problem.Kind.GAP,
-                        "The source deleted offsets %d to %d before they were copied. Increase its retention, or keep the mirror running."
-                                .formatted(fromOffset, endOffset - 1),
-                        nowMs);
+        problem = new Problem(Problem.Kind.GAP, describeGap(fromOffset, endOffset), nowMs);
+    }
+
+    /**
+     * Whether the source has deleted records that the target should have had.
+     *
+     * @param needsAllRecords false if an empty target may still begin at the source's start
+     */
+    static boolean isGap(String topic, long targetEnd, long sourceStart, boolean needsAllRecords) {
+        return sourceStart > targetEnd
+                && (targetEnd > 0 || needsAllRecords)
+                && !topic.endsWith(PURGED_SUFFIX);
+    }
+
+    static String describeGap(long fromOffset, long endOffset) {
+        return "The source deleted offsets %d to %d before they were copied. Increase its retention, or keep the mirror running."
+                .formatted(fromOffset, endOffset - 1);
     }
 }

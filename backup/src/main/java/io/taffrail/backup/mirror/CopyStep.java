@@ -37,9 +37,6 @@ final class CopyStep {
 
     private static final long SKIPPED_OFFSETS_MAX = 50_000L * RestoredBatches.GAP_OFFSETS_MAX;
 
-    /** Kafka Streams deletes these records as soon as it has processed them. */
-    private static final String PURGED_SUFFIX = "-repartition";
-
     private final Clusters clusters;
     private final LogRequests target;
     private final List<Item> items;
@@ -56,6 +53,8 @@ final class CopyStep {
         final long beganMs;
 
         @Nullable String failure;
+
+        /** Whether the source may have removed a tombstone that the target lacks. */
         boolean hasSeenCompaction;
 
         /** Whether the fetch had room for it. */
@@ -65,26 +64,26 @@ final class CopyStep {
         boolean mayContinue;
 
         private final boolean isCompacted;
-        private final boolean hasCaughtUp;
+        private final boolean needsAllRecords;
         private boolean isLocated;
         private long fetchOffset;
         private long highWatermark = CopyPosition.UNKNOWN;
         private @Nullable Chunk chunk;
 
         /**
-         * @param hasCaughtUp whether the copy has ever been complete
+         * @param needsAllRecords see {@link CopyPosition#isGap}
          */
         Item(
                 PartitionRef target,
                 PartitionCopy.Route route,
                 boolean isCompacted,
-                boolean hasCaughtUp,
+                boolean needsAllRecords,
                 CopyPosition position,
                 long beganMs) {
             this.target = target;
             this.route = route;
             this.isCompacted = isCompacted;
-            this.hasCaughtUp = hasCaughtUp;
+            this.needsAllRecords = needsAllRecords;
             this.position = position;
             this.beganMs = beganMs;
         }
@@ -219,16 +218,32 @@ final class CopyStep {
             } else if (outcome.hasFailed()) {
                 fail(item, "source", outcome.reason());
             } else if (fetched.isMismatched()) {
-                onTruncated(item);
+                onMismatched(item, fetched);
             } else if (fetched.highWatermark() >= 0) {
-                take(item, fetched, hasRoom);
+                take(item, fetched);
             }
-            hasRoom &= !fetched.batches().hasRemaining();
+            hasRoom &= item.isServed && !fetched.batches().hasRemaining();
         }
         attempt("source", outside, _ -> true, this::findRange);
     }
 
-    private void take(Item item, Fetched fetched, boolean hadRoom) throws IOException {
+    /** A replica that was copied from a compacted log lacks the epochs that had no records left. */
+    private static void onMismatched(Item item, Fetched fetched) {
+        if (item.isCompacted && fetched.epochEndOffset() >= item.position.offset) {
+            onEpochUnknown(item);
+        } else {
+            onTruncated(item);
+        }
+    }
+
+    /** Only the records can be compared. */
+    private static void onEpochUnknown(Item item) {
+        item.position.jumpTo(item.position.offset);
+        item.position.doubt();
+        item.hasSeenCompaction = item.isCompacted;
+    }
+
+    private void take(Item item, Fetched fetched) throws IOException {
         CopyPosition position = item.position;
         position.sourceStart = Math.max(position.sourceStart, fetched.startOffset());
         position.sourceEnd = fetched.stableOffset();
@@ -239,16 +254,7 @@ final class CopyStep {
         }
         Chunk chunk;
         try {
-            chunk =
-                    hadRoom
-                                    && item.isCompacted
-                                    && LogReader.endsWithHole(
-                                            clusters.source(),
-                                            sourceLeader,
-                                            fetched,
-                                            item.fetchOffset)
-                            ? Chunk.emptyUpTo(fetched.stableOffset())
-                            : Chunk.of(item.route.source(), fetched, item.fetchOffset);
+            chunk = chunkOf(item, fetched);
         } catch (BackupException e) {
             item.failure = String.valueOf(e.getMessage());
             return;
@@ -259,11 +265,32 @@ final class CopyStep {
             item.chunk = chunk;
             item.isServed = true;
             item.mayContinue = true;
-            item.hasSeenCompaction = chunk.isCompacted();
+            // In Taffrail, empty batches can also be the transaction markers of a former standby.
+            item.hasSeenCompaction =
+                    chunk.isCompacted()
+                            && chunk.endOffset() > position.offset
+                            && (item.isCompacted || clusters.source().hasHoles(sourceLeader));
         } else {
             // A new leader can report lower offsets for a moment, but rejects only those it lacks.
             position.isProbing = fetched.highWatermark() < position.targetEnd;
         }
+    }
+
+    private Chunk chunkOf(Item item, Fetched fetched) throws IOException {
+        PartitionRef partition = item.route.source();
+        if (item.isServed && item.isCompacted && fetched.isEmptyBeforeEnd(item.fetchOffset)) {
+            if (clusters.source()
+                    .isHole(
+                            item.route.from(),
+                            partition,
+                            item.fetchOffset,
+                            fetched.stableOffset())) {
+                return Chunk.emptyUpTo(fetched.stableOffset());
+            }
+            // A remote read uses up the room of a fetch, even if it returns nothing.
+            item.isServed = false;
+        }
+        return Chunk.of(partition, fetched, item.fetchOffset);
     }
 
     /** Kafka does not say at which end an offset is out of range. */
@@ -301,9 +328,7 @@ final class CopyStep {
             } else if (end.value() < item.fetchOffset) {
                 onTruncated(item);
             } else {
-                // The source no longer knows the epoch, so only the records can be compared.
-                item.position.jumpTo(item.position.offset);
-                item.position.doubt();
+                onEpochUnknown(item);
             }
         }
     }
@@ -323,9 +348,8 @@ final class CopyStep {
             position.doubt();
             return;
         }
-        if (startOffset > position.targetEnd
-                && (position.targetEnd > 0 || item.hasCaughtUp)
-                && !item.target.topic().endsWith(PURGED_SUFFIX)) {
+        if (CopyPosition.isGap(
+                item.target.topic(), position.targetEnd, startOffset, item.needsAllRecords)) {
             reportGap(position, startOffset);
         }
         position.sourceStart = startOffset;
@@ -397,7 +421,8 @@ final class CopyStep {
                                 item.fetchOffset,
                                 endOffset,
                                 _ -> {},
-                                (_, _) -> item.isCompacted)
+                                (_, isInSource) ->
+                                        item.isCompacted && (isInSource || original.isCompacted()))
                         >= 0;
     }
 

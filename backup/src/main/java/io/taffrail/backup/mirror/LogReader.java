@@ -8,7 +8,6 @@ import io.taffrail.backup.kafka.Outcome;
 import io.taffrail.backup.kafka.PartitionRef;
 import io.taffrail.backup.kafka.PublicCluster;
 import io.taffrail.backup.run.Run;
-import io.taffrail.protocol.client.NodeAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,18 +34,6 @@ final class LogReader {
         this.isCompacted = isCompacted;
         this.run = run;
         this.fetchBytes = Math.min(FETCH_BYTES, run.limits().objectBytes());
-    }
-
-    /**
-     * Compaction in Kafka can remove the last batches of a log, which a fetch then does not
-     * mention. Call it only for a partition that the response had room for.
-     */
-    static boolean endsWithHole(
-            PublicCluster cluster, NodeAddress leader, Fetched fetched, long offset)
-            throws IOException {
-        return !fetched.batches().hasRemaining()
-                && offset < fetched.stableOffset()
-                && cluster.hasHoles(leader);
     }
 
     /** As of the last fetch. */
@@ -92,7 +79,9 @@ final class LogReader {
         }
         Fetched fetched = outcome.orThrow();
         Chunk read =
-                isCompacted && endsWithHole(cluster, leader.address(), fetched, offset)
+                isCompacted
+                                && fetched.isEmptyBeforeEnd(offset)
+                                && cluster.isHole(leader, partition, offset, fetched.stableOffset())
                         ? Chunk.emptyUpTo(fetched.stableOffset())
                         : Chunk.of(partition, fetched, offset);
         // A new leader can report a lower stable offset for a moment.

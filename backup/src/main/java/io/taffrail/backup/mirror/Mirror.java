@@ -125,6 +125,16 @@ public final class Mirror {
         if (topics.isEmpty()) {
             return;
         }
+        try {
+            copyGroups(positions, copies, topics);
+        } finally {
+            // Nothing else frees the target's disks.
+            positions.moveStarts(before);
+        }
+    }
+
+    private void copyGroups(PositionCopy positions, PartitionCopies copies, Set<String> topics)
+            throws IOException {
         PositionCopy.Snapshot groups = positions.read(topics::contains, false);
         if (!groups.offsets().isEmpty()) {
             awaitRecords(copies);
@@ -139,7 +149,6 @@ public final class Mirror {
         PositionCopy.Result result = positions.commit(groups);
         result.rejected().forEach(omit);
         result.active().forEach(group -> omit.accept(group, "it has members in the target."));
-        positions.moveStarts(before);
     }
 
     /** An application that has committed an offset does not produce that output again. */

@@ -11,7 +11,6 @@ import io.taffrail.kernel.mirror.MirrorStatus.Problem;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +24,7 @@ record MirroredTopic(
         String sourceClusterId,
         String sourceTopicId,
         boolean isPromoted,
-        boolean isCompacted,
-        long deleteRetentionMs) {
+        boolean isCompacted) {
 
     /** In the order of their names. */
     static List<MirroredTopic> allIn(Router.Metadata target) {
@@ -42,16 +40,17 @@ record MirroredTopic(
         if (source.isEmpty() && !MirrorConfigs.isMirrored(own)) {
             return null;
         }
-        Function<String, String> settings =
-                name -> own.getOrDefault(name, TopicPlan.defaultOf(target, name));
+        String policy =
+                own.getOrDefault(
+                        TopicConfigs.CLEANUP_POLICY,
+                        TopicPlan.defaultOf(target, TopicConfigs.CLEANUP_POLICY));
         int slash = source.lastIndexOf('/');
         return new MirroredTopic(
                 topic,
                 slash < 0 ? source : source.substring(0, slash),
                 slash < 0 ? "" : source.substring(slash + 1),
                 !MirrorConfigs.isMirrored(own),
-                settings.apply(TopicConfigs.CLEANUP_POLICY).contains("compact"),
-                Long.parseLong(settings.apply(TopicConfigs.DELETE_RETENTION_MS).strip()));
+                policy.contains("compact"));
     }
 
     /** The value of {@link MirrorConfigs#SOURCE}. */

@@ -78,12 +78,18 @@ final class PartitionCopies {
         for (MirroredTopic topic : topics) {
             PublicCluster.Topic original = topic.in(source);
             Problem problem = topic.problemIn(source);
-            for (PartitionRef target : PartitionRef.allOf(topic.image())) {
+            List<PartitionRef> targets = PartitionRef.allOf(topic.image());
+            MirrorStatus status = reported.get(topic.image().id());
+            for (PartitionRef target : targets) {
                 PartitionCopy copy = copies.get(target);
                 if (copy == null) {
+                    boolean isAdded =
+                            copies.containsKey(targets.getFirst())
+                                    || (status != null
+                                            && target.number() >= status.partitions().size());
                     copy =
                             new PartitionCopy(
-                                    target, topic, statusOf(target, reported), run.nowMs());
+                                    target, topic, statusOf(target, status), isAdded, run.nowMs());
                 }
                 copy.topic = topic;
                 copy.topicProblem = problem;
@@ -206,7 +212,7 @@ final class PartitionCopies {
                         copy.target,
                         Objects.requireNonNull(copy.route),
                         copy.topic.isCompacted(),
-                        copy.copiedUpToMs >= 0,
+                        copy.needsAllRecords(),
                         copy.position.copy(),
                         run.nowMs());
         copy.item = item;
@@ -239,7 +245,7 @@ final class PartitionCopies {
         copy.item = null;
         copy.servedTurn = item.isServed ? ++turn : copy.servedTurn;
         if (item.hasSeenCompaction) {
-            copy.onCompactionSeen(item.beganMs, run.nowMs());
+            copy.onCompactionSeen(item.beganMs);
         }
         copy.onStep(item.position, run.nowMs());
         String failure = item.failure;

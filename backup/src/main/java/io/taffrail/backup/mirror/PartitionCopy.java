@@ -40,6 +40,9 @@ final class PartitionCopy {
     /** The log start offset that the mirror has last set in the target. */
     long movedStart;
 
+    /** Whether its topic was already mirrored when it was created. */
+    private final boolean isAdded;
+
     private long failingSinceMs;
     private String failure = "";
 
@@ -51,8 +54,13 @@ final class PartitionCopy {
     record Route(PartitionRef source, Leader from, Leader to) {}
 
     PartitionCopy(
-            PartitionRef target, MirroredTopic topic, MirrorStatus.Partition earlier, long nowMs) {
+            PartitionRef target,
+            MirroredTopic topic,
+            MirrorStatus.Partition earlier,
+            boolean isAdded,
+            long nowMs) {
         this.target = target;
+        this.isAdded = isAdded;
         this.topic = topic;
         position.offset = earlier.copiedEndOffset();
         position.lastEpoch = earlier.lastEpoch();
@@ -60,10 +68,19 @@ final class PartitionCopy {
         position.sourceEnd = earlier.sourceEndOffset();
         copiedUpToMs = earlier.copiedUpToMs();
         adopt(earlier.problem(), nowMs);
-        if (earlier.copiedEndOffset() > 0) {
-            // The earlier process may have left an audit undone.
-            onCompactionSeen(nowMs, nowMs);
+        if (topic.isCompacted() && earlier.copiedEndOffset() != 0 && earlier.lastCrc() == 0) {
+            // An earlier process may have left an audit undone.
+            onCompactionSeen(nowMs);
         }
+    }
+
+    /** See {@link CopyPosition#isGap}. */
+    boolean needsAllRecords() {
+        return isAdded || copiedUpToMs >= 0;
+    }
+
+    private boolean isAudited() {
+        return suspectedMs < 0 && !isBeingAudited;
     }
 
     boolean isStopped() {
@@ -71,10 +88,7 @@ final class PartitionCopy {
     }
 
     boolean isSettled() {
-        return position.reachedMs >= 0
-                && !position.isBehind()
-                && suspectedMs < 0
-                && !isBeingAudited;
+        return position.reachedMs >= 0 && !position.isBehind() && isAudited();
     }
 
     /** The result of the step that is in progress is ignored. */
@@ -113,20 +127,14 @@ final class PartitionCopy {
     }
 
     private void settle(long reachedMs) {
-        if (suspectedMs < 0 && !isBeingAudited && reachedMs >= 0) {
+        if (isAudited() && reachedMs >= 0) {
             copiedUpToMs = reachedMs;
         }
     }
 
-    /**
-     * A tombstone that the copy lacks was written after {@link #copiedUpToMs}, and stays for
-     * delete.retention.ms.
-     */
-    void onCompactionSeen(long readMs, long nowMs) {
-        if (topic.isCompacted()
-                && (copiedUpToMs < 0 || nowMs - copiedUpToMs >= topic.deleteRetentionMs())) {
-            suspectedMs = readMs;
-        }
+    /** The source's settings do not show how long it kept a tombstone, because they can change. */
+    void onCompactionSeen(long readMs) {
+        suspectedMs = readMs;
     }
 
     boolean needsAudit() {
@@ -175,13 +183,14 @@ final class PartitionCopy {
                 : null;
     }
 
+    /** A checksum of 0 leaves an unfinished audit to the next process. */
     MirrorStatus.Partition status(long nowMs) {
         return new MirrorStatus.Partition(
                 position.sourceEnd,
                 position.offset,
                 copiedUpToMs,
                 position.lastEpoch,
-                position.lastCrc,
+                isAudited() ? position.lastCrc : 0,
                 problem(nowMs));
     }
 }

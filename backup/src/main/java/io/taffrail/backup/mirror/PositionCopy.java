@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +25,14 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the offsets of groups and the log start offsets. Used by one thread.
  *
  * <p>The start offsets are read first and applied last, because an application commits records
- * before it deletes them. An offset moves only forward, unless it was seen to move back in the
- * source: a higher one in the target may be the work of a consumer there.
+ * before it deletes them. A group that has had members in the target moves only forward, because a
+ * higher offset may be their work. Any other also follows the source back.
  */
 final class PositionCopy {
 
@@ -42,13 +44,10 @@ final class PositionCopy {
     private final Groups sourceGroups;
     private final Groups targetGroups;
 
-    /** The source's offsets as they were last copied. */
-    private Map<Key, Long> previous = Map.of();
-
     /**
      * The groups of the source at one time.
      *
-     * @param active those with members
+     * @param active those with members that use the topics
      * @param unreadable the reason for each group whose offsets could not be read
      */
     record Snapshot(
@@ -57,7 +56,8 @@ final class PositionCopy {
             Map<String, String> unreadable) {}
 
     /**
-     * @param ahead the groups that keep a higher offset in the target
+     * @param ahead the groups that keep a higher offset, because they have had members in the
+     *     target
      * @param active those that keep a lower one, because they have members there
      * @param rejected the reason for each group whose offsets the target has rejected
      */
@@ -79,21 +79,18 @@ final class PositionCopy {
 
     /**
      * @param isFinal whether it must also have the offsets of transactions that are being
-     *     committed, and of the target's groups whose coordinator is changing in the source
+     *     committed, those of the target's groups whose coordinator is changing in the source, and
+     *     the active groups that have not committed yet
      */
     Snapshot read(Predicate<String> topics, boolean isFinal) throws IOException {
         Map<String, Group> listed = sourceGroups.list();
         Map<String, NodeAddress> coordinators = new TreeMap<>();
-        Set<String> active = new TreeSet<>();
         listed.forEach((name, group) -> {
             if (options.selectsGroup(name) && group.isShareGroup()) {
                 clusters.notes()
                         .add("The progress of share group %s is not copied.".formatted(name));
             } else if (options.selectsGroup(name)) {
                 coordinators.put(name, group.coordinator());
-                if (group.hasMembers()) {
-                    active.add(name);
-                }
             }
         });
         // Otherwise, the search for a coordinator would create this topic in the source.
@@ -130,7 +127,18 @@ final class PositionCopy {
                         offsets.put(group, commits);
                     }
                 });
-        active.retainAll(offsets.keySet());
+        Set<String> active = new TreeSet<>();
+        for (String name : coordinators.keySet()) {
+            Group group = listed.get(name);
+            if (group != null
+                    && group.hasMembers()
+                    && (offsets.containsKey(name)
+                            || (isFinal
+                                    && sourceGroups.assignedTopics(name, group).stream()
+                                            .anyMatch(topics)))) {
+                active.add(name);
+            }
+        }
         return new Snapshot(offsets, active, unreadable);
     }
 
@@ -149,54 +157,119 @@ final class PositionCopy {
                         ends.put(
                                 List.of(each.target().topic(), each.target().number()),
                                 each.offset()));
-        Map<Key, Long> copied = new HashMap<>();
+        Map<Key, Commit> own = byKey(existing);
+        Set<String> movedBack = movedBack(source, own, result);
         for (var entry : existing.entrySet()) {
             String group = entry.getKey();
             if (entry.getValue().hasFailed()) {
                 result.rejected().put(group, entry.getValue().reason());
                 continue;
             }
-            Map<Key, Commit> own = new HashMap<>();
-            entry.getValue().value().forEach(each -> own.put(Key.of(group, each), each));
             List<Commit> commits = new ArrayList<>();
             for (Commit original : source.offsets().getOrDefault(group, List.of())) {
-                Key key = Key.of(group, original);
                 Long endOffset = ends.get(List.of(original.topic(), original.partition()));
                 if (endOffset == null) {
                     continue;
                 }
-                copied.put(key, original.offset());
                 Commit wanted =
                         isCopied(original, endOffset)
                                 ? original
                                 : new Commit(original.topic(), original.partition(), endOffset, "");
-                Commit has = own.get(key);
-                if (has == null || isOutdated(key, has, original, wanted)) {
+                Commit has = own.get(Key.of(group, original));
+                if (has == null
+                        || isOutdated(has, original, wanted)
+                        || (isAhead(has, original) && movedBack.contains(group))) {
                     commits.add(wanted);
-                } else if (has.offset() > wanted.offset()) {
-                    result.ahead().add(group);
                 }
             }
             if (!commits.isEmpty()) {
                 commit(Objects.requireNonNull(coordinators.get(group)), group, commits, result);
             }
         }
-        previous = copied;
         return result;
+    }
+
+    private static Map<Key, Commit> byKey(Map<String, Outcome<List<Commit>>> groups) {
+        Map<Key, Commit> commits = new HashMap<>();
+        groups.forEach((group, outcome) ->
+                outcome.value().forEach(each -> commits.put(Key.of(group, each), each)));
+        return commits;
+    }
+
+    /**
+     * The groups that must follow the source back. The source is read again, because another
+     * process may have copied later offsets since the snapshot.
+     *
+     * @param own the offsets in the target
+     */
+    private Set<String> movedBack(Snapshot source, Map<Key, Commit> own, Result result)
+            throws IOException {
+        Set<String> groups = new TreeSet<>();
+        source.offsets()
+                .forEach((group, commits) -> {
+                    if (commits.stream()
+                            .anyMatch(each -> isAhead(own.get(Key.of(group, each)), each))) {
+                        groups.add(group);
+                    }
+                });
+        Map<String, Group> listed = groups.isEmpty() ? Map.of() : targetGroups.list();
+        for (String name : groups) {
+            Group group = listed.get(name);
+            if (group == null) {
+                throw new IOException("the coordinator of group " + name + " is changing");
+            }
+            if (group.hasHadMembers()) {
+                result.ahead().add(name);
+            }
+        }
+        groups.removeAll(result.ahead());
+        Map<Key, Commit> latest =
+                byKey(sourceGroups.offsets(sourceGroups.coordinators(groups), false));
+        groups.removeIf(group ->
+                source.offsets().getOrDefault(group, List.of()).stream()
+                        .anyMatch(each ->
+                                isAhead(own.get(Key.of(group, each)), each)
+                                        && !each.equals(latest.get(Key.of(group, each)))));
+        return groups;
+    }
+
+    private static boolean isAhead(@Nullable Commit has, Commit original) {
+        return has != null && has.offset() > original.offset();
     }
 
     private static boolean isCopied(Commit commit, long endOffset) {
         return commit.offset() <= endOffset;
     }
 
-    private boolean isOutdated(Key key, Commit has, Commit original, Commit wanted) {
-        boolean wasReset =
-                has.offset() > original.offset() && has.offset() <= previous.getOrDefault(key, -1L);
-        return wasReset
-                || has.offset() < wanted.offset()
+    private static boolean isOutdated(Commit has, Commit original, Commit wanted) {
+        return has.offset() < wanted.offset()
                 || (has.offset() == original.offset()
                         && wanted.equals(original)
                         && !has.equals(original));
+    }
+
+    /**
+     * The groups that have an offset for a partition of these topics only in the target. The mirror
+     * deletes no offsets, because the source also omits those that its user may not describe.
+     */
+    Set<String> onlyInTarget(Snapshot source, Predicate<String> topics) throws IOException {
+        clusters.target().refresh();
+        Map<String, NodeAddress> coordinators = new TreeMap<>();
+        targetGroups
+                .list()
+                .forEach((name, group) -> {
+                    if (options.selectsGroup(name) && !group.isShareGroup()) {
+                        coordinators.put(name, group.coordinator());
+                    }
+                });
+        Set<Key> keys = new HashSet<>(byKey(targetGroups.offsets(coordinators, false)).keySet());
+        source.offsets()
+                .forEach((group, commits) ->
+                        commits.forEach(each -> keys.remove(Key.of(group, each))));
+        return keys.stream()
+                .filter(key -> topics.test(key.topic()))
+                .map(Key::group)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void commit(NodeAddress coordinator, String group, List<Commit> commits, Result result)

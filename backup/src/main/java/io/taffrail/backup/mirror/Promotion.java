@@ -80,7 +80,13 @@ public final class Promotion {
             new Fence(clusters.router(), clusters.notes()).await(selected);
             return List.of();
         }
-        noteUnmirrored(clusters, options, selected);
+        Set<String> others = unmirrored(source, options, selected);
+        if (!others.isEmpty()) {
+            clusters.notes()
+                    .add(
+                            "These topics of the source are not mirrored: %s."
+                                    .formatted(RestorePlan.listed(others)));
+        }
         var tasks = new Tasks(run, clusters.notes());
         try (var copier = new Copier(clusters, target, names::contains, workers, tasks)) {
             var positions = new PositionCopy(clusters, options, copier.copies());
@@ -94,6 +100,12 @@ public final class Promotion {
                 tasks.pause(idleUntilMs - run.stopwatchMs());
             }
             requireIdle(first, read(topics, positions));
+            note(
+                    "These groups have offsets that the source does not have: %s. If the source has deleted them, move the groups with `taffrail group reset`.",
+                    clusters.target()
+                            .retry(
+                                    "read the groups of the target",
+                                    () -> positions.onlyInTarget(first.groups(), names::contains)));
             if (isDryRun) {
                 TopicStatus.readOf(clusters.router(), topics, Map.of(), run)
                         .forEach(each -> each.problems().forEach(clusters.notes()::add));
@@ -122,16 +134,18 @@ public final class Promotion {
         }
     }
 
-    static void noteUnmirrored(
-            Clusters clusters, MirrorOptions options, List<MirroredTopic> mirrored) {
-        Set<String> others = new TreeSet<>(clusters.source().layout().topics().keySet());
+    /** The selected topics of the source that have no copy. */
+    static Set<String> unmirrored(
+            Layout source, MirrorOptions options, List<MirroredTopic> mirrored) {
+        Set<String> others = new TreeSet<>(source.topics().keySet());
         others.removeIf(name -> TopicPlan.isInternal(name) || !options.selects(name));
         mirrored.forEach(topic -> others.remove(topic.name()));
-        if (!others.isEmpty()) {
-            clusters.notes()
-                    .add(
-                            "These topics of the source are not mirrored: %s."
-                                    .formatted(RestorePlan.listed(others)));
+        return others;
+    }
+
+    private void note(String format, Set<String> names) {
+        if (!names.isEmpty()) {
+            clusters.notes().add(format.formatted(String.join(", ", names)));
         }
     }
 
@@ -290,18 +304,12 @@ public final class Promotion {
                                 "The target rejects the offsets of group %s: %s"
                                         .formatted(each.getKey(), each.getValue()))
                         .toList());
-        if (!result.active().isEmpty()) {
-            clusters.notes()
-                    .add(
-                            "These groups have members in the target, and keep their offsets there: %s."
-                                    .formatted(String.join(", ", result.active())));
-        }
-        if (!result.ahead().isEmpty()) {
-            clusters.notes()
-                    .add(
-                            "These groups keep offsets that are higher than in the source: %s. If they have not consumed from the target, move them with `taffrail group reset`."
-                                    .formatted(String.join(", ", result.ahead())));
-        }
+        note(
+                "These groups have members in the target, and keep their offsets there: %s.",
+                result.active());
+        note(
+                "These groups have had members in the target, and keep offsets that are higher than in the source: %s. To move them, use `taffrail group reset`.",
+                result.ahead());
         router.retry(
                 "copy the log start offsets, ACLs and quotas",
                 () -> {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,8 @@ public final class Verification {
      * @param problems sentences; empty if the records are equal
      */
     public record Result(String topic, long records, long uncopiedOffsets, List<String> problems) {}
+
+    private record Range(long start, long end) {}
 
     private record Pair(MirroredTopic topic, PartitionRef source, PartitionRef target) {}
 
@@ -55,7 +58,6 @@ public final class Verification {
                         .filter(topic -> topic.isFrom(source) && options.selects(topic.name()))
                         .toList();
         Promotion.requireAny(topics, options, "from cluster " + source.clusterId());
-        Promotion.noteUnmirrored(clusters, options, topics);
         clusters.target().awaitLayout();
         List<Pair> pairs = new ArrayList<>();
         for (MirroredTopic topic : topics) {
@@ -78,7 +80,13 @@ public final class Verification {
                                 0,
                                 0,
                                 knownProblems(topic, source, reported.get(topic.image().id())))));
-        compare(pairs).forEach(each -> add(results, each));
+        for (String name : Promotion.unmirrored(source, options, topics)) {
+            String problem =
+                    name
+                            + ": The topic is not mirrored. Mirror it, or leave it out with --exclude.";
+            add(results, new Result(name, 0, 0, List.of(problem)));
+        }
+        compare(pairs, reported).forEach(each -> add(results, each));
         return List.copyOf(results.values());
     }
 
@@ -105,24 +113,24 @@ public final class Verification {
         return List.copyOf(problems);
     }
 
-    private List<Result> compare(List<Pair> pairs) {
+    private List<Result> compare(List<Pair> pairs, Map<UUID, MirrorStatus> reported) {
         List<PartitionRef> targets = pairs.stream().map(Pair::target).toList();
         List<PartitionRef> sources = pairs.stream().map(Pair::source).toList();
-        // The target follows the source, so its offsets are read first.
+        // No offset should exceed the next in this order, in which they are therefore read.
         Map<PartitionRef, Long> starts = clusters.target().offsets(targets, Logs.EARLIEST);
-        Map<PartitionRef, Long> ends = clusters.target().offsets(targets, Logs.LATEST);
         starts.putAll(clusters.source().offsets(sources, Logs.EARLIEST));
+        Map<PartitionRef, Long> ends = clusters.target().offsets(targets, Logs.LATEST);
         ends.putAll(clusters.source().offsets(sources, Logs.LATEST));
+        Function<PartitionRef, Range> ranges =
+                each -> new Range(starts.getOrDefault(each, 0L), ends.getOrDefault(each, 0L));
         Map<PartitionRef, Result> results = new ConcurrentHashMap<>();
         Run run = clusters.run();
         run.progress().begin("comparing", pairs.size());
         run.forEach(
                 pairs,
                 pair -> {
-                    long behind =
-                            ends.getOrDefault(pair.source(), 0L)
-                                    - ends.getOrDefault(pair.target(), 0L);
-                    long startOffset = starts.getOrDefault(pair.target(), 0L);
+                    Range original = ranges.apply(pair.source());
+                    Range copy = ranges.apply(pair.target());
                     Comparison.Result compared =
                             new Comparison(
                                             clusters,
@@ -130,25 +138,20 @@ public final class Verification {
                                             pair.target(),
                                             pair.topic().isCompacted())
                                     .compare();
-                    String difference = compared.difference();
-                    // A promoted topic has its own producers and retention.
-                    if (difference == null && !pair.topic().isPromoted() && behind < 0) {
-                        difference =
-                                "The target has %d offsets more than the source."
-                                        .formatted(-behind);
-                    } else if (difference == null
-                            && !pair.topic().isPromoted()
-                            && startOffset > starts.getOrDefault(pair.source(), 0L)) {
-                        difference =
-                                "The target lacks the records before offset %d."
-                                        .formatted(startOffset);
-                    }
+                    String difference =
+                            compared.difference() != null
+                                    ? compared.difference()
+                                    : differenceOf(
+                                            pair,
+                                            original,
+                                            copy,
+                                            reported.get(pair.target().topicId()));
                     results.put(
                             pair.target(),
                             new Result(
                                     pair.topic().name(),
                                     compared.records(),
-                                    Math.max(0, behind),
+                                    Math.max(0, original.end() - copy.end()),
                                     difference == null
                                             ? List.of()
                                             : List.of(pair.target() + ": " + difference)));
@@ -157,6 +160,29 @@ public final class Verification {
         return pairs.stream()
                 .map(pair -> Objects.requireNonNull(results.get(pair.target())))
                 .toList();
+    }
+
+    /** A sentence about offsets that only one cluster has, unless the mirror will copy them. */
+    private static @Nullable String differenceOf(
+            Pair pair, Range original, Range copy, @Nullable MirrorStatus reported) {
+        if (pair.topic().isPromoted()) {
+            // It has its own producers and retention.
+            return original.end() > copy.end()
+                    ? "The topic is promoted, but offsets %d to %d are only in the source. Stop its producers there, and copy these records."
+                            .formatted(copy.end(), original.end() - 1)
+                    : null;
+        }
+        if (copy.end() > original.end()) {
+            return "The target has %d offsets more than the source."
+                    .formatted(copy.end() - original.end());
+        }
+        if (copy.start() > original.start()) {
+            return "The target lacks the records before offset %d.".formatted(copy.start());
+        }
+        boolean hasCaughtUp = PartitionCopies.statusOf(pair.target(), reported).copiedUpToMs() >= 0;
+        return CopyPosition.isGap(pair.topic().name(), copy.end(), original.start(), hasCaughtUp)
+                ? CopyPosition.describeGap(copy.end(), original.start())
+                : null;
     }
 
     private static void add(Map<String, Result> results, Result more) {

@@ -81,7 +81,10 @@ class ChunkTest {
 
     private static MemoryRecords copy(ByteBuffer batches, long offset) {
         List<ByteBuffer> pieces = new ArrayList<>();
-        Chunk.of(PARTITION, new Fetched(0, false, false, 0, 100, 100, batches, List.of()), offset)
+        Chunk.of(
+                        PARTITION,
+                        new Fetched(0, false, false, -1, 0, 100, 100, batches, List.of()),
+                        offset)
                 .addTo(new RestoredBatches(offset, -1, pieces::add));
         return MemoryRecords.readableRecords(Rebatching.joined(pieces));
     }

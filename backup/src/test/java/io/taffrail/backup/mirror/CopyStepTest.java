@@ -15,17 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Responses of Kafka that Taffrail's brokers, and so the simulation, do not give. */
 class CopyStepTest {
@@ -33,7 +40,14 @@ class CopyStepTest {
     private static final NodeAddress BROKER = new NodeAddress("broker", 1);
     private static final UUID TOPIC_ID = new UUID(0, 1);
 
+    private static final SimpleRecord RECORD = new SimpleRecord(1, new byte[1], new byte[1]);
+
     private final Map<Integer, MemoryRecords> written = new HashMap<>();
+
+    /** The response to a fetch of one partition, if it is not the same as among others. */
+    private Function<FetchPartition, FetchResponseData.PartitionData> alone;
+
+    private long localStartOffset;
 
     @Test
     void aRestartedSourceWithALowerStableOffsetHasNotLostRecords() {
@@ -67,12 +81,115 @@ class CopyStepTest {
                         10, Compression.NONE, 0, new SimpleRecord(new byte[1], new byte[1]));
 
         step(
-                number -> response(15, 15).setRecords(number == 1 ? records : MemoryRecords.EMPTY),
+                read ->
+                        response(15, 15)
+                                .setRecords(read.partition() == 1 ? records : MemoryRecords.EMPTY),
                 items);
 
         assertThat(items).extracting(item -> item.position.offset).containsExactly(15L, 11L, 10L);
         assertThat(items[0].hasSeenCompaction).isTrue();
         assertThat(items[2].mayContinue).isTrue();
+    }
+
+    @Test
+    void aPartitionAfterAnEmptyRemoteReadIsNotTakenForAHole() {
+        CopyStep.Item[] items = {item(0, false, 10), item(1, true, 10)};
+        alone = _ -> response(15, 15).setRecords(batch(10, 0, RECORD));
+
+        step(_ -> response(15, 15), items);
+
+        assertThat(written).isEmpty();
+        assertThat(items[1].position.reachedMs).isNegative();
+        assertThat(items).extracting(item -> item.isServed).containsExactly(true, false);
+    }
+
+    @Test
+    void aThrottledFetchDoesNotConfirmAHole() {
+        alone = _ -> null;
+
+        step(_ -> response(15, 15), item(0, false, 10), item(1, true, 10));
+
+        assertThat(written).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 15", "11, 10"})
+    void onlyLocalOffsetsCanBeAHole(long localStart, long copiedOffset) {
+        CopyStep.Item item = item(0, true, 10);
+        localStartOffset = localStart;
+
+        step(_ -> response(15, 15), item);
+
+        assertThat(item.position.offset).isEqualTo(copiedOffset);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void theLastRecordMustHaveItsEpochAlsoInALongerBatch(int epoch, boolean hasDiverged) {
+        CopyStep.Item item = restarted(true, 1);
+
+        step(_ -> response(12, 12).setRecords(batch(9, epoch, RECORD, RECORD, RECORD)), item);
+
+        assertThat(item.position.hasDiverged()).isEqualTo(hasDiverged);
+        assertThat(item.position.offset).isEqualTo(hasDiverged ? 10 : 12);
+        assertThat(item.hasSeenCompaction).isFalse();
+    }
+
+    @Test
+    void anAbortedBatchInPlaceOfACopiedRecordIsNotTakenForCompaction() {
+        CopyStep.Item item = restarted(true, CopyPosition.UNKNOWN);
+        var records =
+                MemoryRecords.withTransactionalRecords(
+                        9, Compression.NONE, 7, (short) 0, 0, 2, RECORD, RECORD);
+        var aborted = new FetchResponseData.AbortedTransaction().setProducerId(7).setFirstOffset(9);
+
+        step(
+                _ -> response(12, 12).setRecords(records).setAbortedTransactions(List.of(aborted)),
+                item);
+
+        assertThat(item.position.hasDiverged()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 10, false", "true, 9, true", "false, 10, true"})
+    void aReplicaMayLackAnEpochOnlyIfCompactionCanHaveRemovedIt(
+            boolean isCompacted, long nextEpochOffset, boolean hasDiverged) {
+        CopyStep.Item item = restarted(isCompacted, 1);
+        var earlier =
+                new FetchResponseData.EpochEndOffset().setEpoch(0).setEndOffset(nextEpochOffset);
+        Function<FetchPartition, FetchResponseData.PartitionData> source =
+                read ->
+                        read.lastFetchedEpoch() == 1
+                                ? response(11, 11).setDivergingEpoch(earlier)
+                                : response(11, 11).setRecords(batch(10, 2, RECORD));
+
+        step(source, item);
+        assertThat(item.hasSeenCompaction).isEqualTo(!hasDiverged);
+        step(source, item);
+
+        assertThat(item.position.hasDiverged()).isEqualTo(hasDiverged);
+        assertThat(item.position.offset).isEqualTo(hasDiverged ? 10 : 11);
+    }
+
+    @Test
+    void compactedOffsetsOfKafkaAreNoticedWhateverTheTopicsPolicyIsNow() {
+        CopyStep.Item item = item(0, false, 10);
+
+        step(_ -> response(13, 13).setRecords(batch(12, 0, RECORD)), item);
+
+        assertThat(item.hasSeenCompaction).isTrue();
+    }
+
+    private static MemoryRecords batch(long offset, int epoch, SimpleRecord... records) {
+        return MemoryRecords.withRecords(offset, Compression.NONE, epoch, records);
+    }
+
+    /** The target ends with a record at offset 9, which has not been compared yet. */
+    private static CopyStep.Item restarted(boolean isCompacted, int lastEpoch) {
+        CopyStep.Item item = item(0, isCompacted, 10);
+        item.position.isConfirmed = false;
+        item.position.lastEpoch = lastEpoch;
+        return item;
     }
 
     private static FetchResponseData.PartitionData response(long stableOffset, long highWatermark) {
@@ -98,52 +215,95 @@ class CopyStepTest {
     }
 
     private void step(
-            Function<Integer, FetchResponseData.PartitionData> source, CopyStep.Item... items) {
-        var broker =
-                new Connections() {
-                    @Override
-                    public List<NodeAddress> bootstrapServers() {
-                        return List.of(BROKER);
-                    }
-
-                    @Override
-                    public ApiMessage send(NodeAddress node, ApiMessage request, short version) {
-                        return switch (request) {
-                            case FetchRequestData fetch -> fetch(fetch, source);
+            Function<FetchPartition, FetchResponseData.PartitionData> source,
+            CopyStep.Item... items) {
+        Connections from =
+                broker(request ->
+                        switch (request) {
+                            case FetchRequestData fetch ->
+                                    fetch(
+                                            fetch,
+                                            alone != null
+                                                            && fetch.topics()
+                                                                            .getFirst()
+                                                                            .partitions()
+                                                                            .size()
+                                                                    == 1
+                                                    ? alone
+                                                    : source);
+                            case ListOffsetsRequestData list -> localStart(list);
+                            default -> versions();
+                        });
+        Connections to =
+                broker(request ->
+                        switch (request) {
+                            case FetchRequestData fetch ->
+                                    fetch(
+                                            fetch,
+                                            _ -> response(10, 10).setRecords(batch(9, 0, RECORD)));
                             case ProduceRequestData produce -> write(produce);
                             default -> versions();
-                        };
-                    }
-                };
+                        });
         new CopyStep(
-                        Clusters.of(broker, broker, Run.inRealTime(Limits.of(1, 0, 0)), _ -> {}),
+                        Clusters.of(from, to, Run.inRealTime(Limits.of(1, 0, 0)), _ -> {}),
                         List.of(items))
                 .run(_ -> {});
         assertThat(items).allSatisfy(item -> assertThat(item.failure).isNull());
     }
 
+    private static Connections broker(UnaryOperator<ApiMessage> responses) {
+        return new Connections() {
+            @Override
+            public List<NodeAddress> bootstrapServers() {
+                return List.of(BROKER);
+            }
+
+            @Override
+            public ApiMessage send(NodeAddress node, ApiMessage request, short version) {
+                return responses.apply(request);
+            }
+        };
+    }
+
     private static ApiMessage versions() {
         var response = new ApiVersionsResponseData();
-        response.apiKeys()
-                .add(
-                        new ApiVersionsResponseData.ApiVersion()
-                                .setApiKey(ApiKeys.FETCH.id)
-                                .setMaxVersion((short) 15));
+        for (ApiKeys api : List.of(ApiKeys.FETCH, ApiKeys.LIST_OFFSETS)) {
+            response.apiKeys()
+                    .add(
+                            new ApiVersionsResponseData.ApiVersion()
+                                    .setApiKey(api.id)
+                                    .setMaxVersion(api.latestVersion()));
+        }
         return response;
     }
 
+    private ApiMessage localStart(ListOffsetsRequestData request) {
+        var wanted = request.topics().getFirst().partitions().getFirst();
+        assertThat(wanted.timestamp()).isEqualTo(ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP);
+        var partition =
+                new ListOffsetsResponseData.ListOffsetsPartitionResponse()
+                        .setPartitionIndex(wanted.partitionIndex())
+                        .setOffset(localStartOffset);
+        return new ListOffsetsResponseData()
+                .setTopics(
+                        List.of(
+                                new ListOffsetsResponseData.ListOffsetsTopicResponse()
+                                        .setName("topic")
+                                        .setPartitions(List.of(partition))));
+    }
+
+    /** A null omits the partition, as a throttled response does. */
     private static ApiMessage fetch(
-            FetchRequestData request, Function<Integer, FetchResponseData.PartitionData> source) {
+            FetchRequestData request,
+            Function<FetchPartition, FetchResponseData.PartitionData> log) {
         var topic =
                 new FetchResponseData.FetchableTopicResponse().setTopicId(WireIds.wire(TOPIC_ID));
-        request.topics()
-                .getFirst()
-                .partitions()
-                .forEach(each ->
-                        topic.partitions()
-                                .add(
-                                        source.apply(each.partition())
-                                                .setPartitionIndex(each.partition())));
+        for (FetchPartition each : request.topics().getFirst().partitions()) {
+            FetchResponseData.PartitionData data = log.apply(each);
+            if (data != null) {
+                topic.partitions().add(data.setPartitionIndex(each.partition()));
+            }
+        }
         return new FetchResponseData().setResponses(List.of(topic));
     }
 
@@ -157,7 +317,10 @@ class CopyStepTest {
                     .add(
                             new ProduceResponseData.PartitionProduceResponse()
                                     .setIndex(each.index())
-                                    .setBaseOffset(records.lastBatch().orElseThrow().nextOffset()));
+                                    .setBaseOffset(
+                                            records.lastBatch()
+                                                    .map(last -> last.nextOffset())
+                                                    .orElse(10L)));
         }
         var response = new ProduceResponseData();
         response.responses().add(topic);

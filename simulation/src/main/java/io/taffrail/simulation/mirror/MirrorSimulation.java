@@ -22,7 +22,6 @@ import io.taffrail.simulation.backup.Clients;
 import io.taffrail.simulation.backup.Ledger;
 import io.taffrail.simulation.backup.Site;
 import io.taffrail.simulation.cluster.Violation;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +56,6 @@ public final class MirrorSimulation {
 
     /** Whether each command crashes one step later than the one before, instead of at random. */
     private final boolean isSweep;
-
-    private final List<String> notes = new ArrayList<>();
 
     /** The topics that cannot be promoted, with the reasons. */
     private final Map<String, String> stopped = new TreeMap<>();
@@ -234,12 +231,7 @@ public final class MirrorSimulation {
         return attempt(
                 crashStep,
                 command ->
-                        new Promotion(
-                                        command.source,
-                                        command.target,
-                                        options,
-                                        command.run,
-                                        notes::add)
+                        new Promotion(command.source, command.target, options, command.run, _ -> {})
                                 .promote(idleMs, workers, false));
     }
 
@@ -375,13 +367,7 @@ public final class MirrorSimulation {
                     to, found.keySet(), expected.keySet());
         }
         records += found.size();
-        // A commit that timed out can arrive after a later one, and move the group back.
-        boolean isKnownToBeAhead =
-                copy.committed() > original.committed()
-                        && notes.stream()
-                                .anyMatch(note -> note.contains("higher than in the source"));
-        if (copy.committed() != Math.min(original.committed(), original.endOffset())
-                && !isKnownToBeAhead) {
+        if (copy.committed() != Math.min(original.committed(), original.endOffset())) {
             throw new Violation(
                     "the group is at %d of %s instead of %d",
                     copy.committed(), to, original.committed());

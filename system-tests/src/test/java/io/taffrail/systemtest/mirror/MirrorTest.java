@@ -15,11 +15,14 @@ import io.taffrail.backup.kafka.Router;
 import io.taffrail.backup.kafka.SocketConnections;
 import io.taffrail.backup.mirror.Mirror;
 import io.taffrail.backup.mirror.MirrorOptions;
+import io.taffrail.backup.mirror.Promotion;
 import io.taffrail.backup.run.Limits;
 import io.taffrail.backup.run.Run;
+import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.UpOptions;
 import io.taffrail.systemtest.TaffrailCommand;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +36,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -43,6 +48,8 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -73,10 +80,9 @@ class MirrorTest {
         private final Mirror mirror;
         private final CompletableFuture<Void> ended;
 
-        Running(Clients from, Clients to, String topics) {
+        Running(Connections sourceSockets, String topics) {
             var options = new MirrorOptions(List.of(topics), List.of("_schemas"), List.of(), false);
-            Connections sourceSockets = connect(from);
-            Connections targetSockets = connect(to);
+            Connections targetSockets = connect(target);
             mirror =
                     new Mirror(
                             sourceSockets,
@@ -107,6 +113,29 @@ class MirrorTest {
         var settings = new Properties();
         settings.put("bootstrap.servers", cluster.servers);
         return new SocketConnections(settings);
+    }
+
+    private static Connections withoutGroups(Connections sockets) {
+        return new Connections() {
+            @Override
+            public List<NodeAddress> bootstrapServers() {
+                return sockets.bootstrapServers();
+            }
+
+            @Override
+            public ApiMessage send(NodeAddress broker, ApiMessage request, short version)
+                    throws IOException {
+                if (request instanceof ListGroupsRequestData) {
+                    throw new IOException("the coordinator is unavailable");
+                }
+                return sockets.send(broker, request, version);
+            }
+
+            @Override
+            public void close() {
+                sockets.close();
+            }
+        };
     }
 
     private static Standalone startNode(String name, boolean hasAcls) throws Exception {
@@ -256,6 +285,9 @@ class MirrorTest {
         }
         assertThat(succeeds(target.mirror("verify", sourceConfig, "--topics=shop.*")))
                 .contains("the copied records are equal");
+        source.write("shop.payments", 2);
+        assertThat(fails(target.mirror("verify", sourceConfig, "--topics=shop.payments")))
+                .contains("shop.payments-0: The topic is promoted, but offsets 1 to 2 are only in");
         assertThat(succeeds(target.mirror(promote))).contains("nothing to do");
         assertThat(target.setting("shop.orders", "retention.ms")).isEqualTo("3600000000");
         assertThat(target.setting("shop.orders", "flush.messages")).isEqualTo("1");
@@ -340,6 +372,7 @@ class MirrorTest {
                         "lost.recreated",
                         "lost.deleted",
                         "lost.tombstone",
+                        "lost.grown",
                         "lost.idle");
         for (String topic : topics) {
             source.create(
@@ -361,14 +394,22 @@ class MirrorTest {
         }
         source.create("lost.taken", 1);
         target.create("lost.taken", 1);
-        try (var mirror = new Running(source, target, "lost.*")) {
+        try (var mirror = new Running(connect(source), "lost.*")) {
             topics.forEach(topic -> target.awaitCopyOf(source, topic));
             assertThat(mirror.notes)
                     .anyMatch(note -> note.startsWith("Topic lost.taken is not copied"));
         }
         source.write("lost.gap", 4);
         source.purge("lost.gap", 6);
+        assertThat(fails(target.mirror("verify", sourceConfig, "--topics=lost.*")))
+                .contains(
+                        "lost.gap-0: The source deleted offsets 3 to 5",
+                        "lost.taken: The topic is not mirrored");
         source.purge("lost.idle", 3);
+        source.admin
+                .createPartitions(Map.of("lost.grown", NewPartitions.increaseTo(2)))
+                .all()
+                .get();
         source.admin.deleteTopics(List.of("lost.recreated", "lost.deleted")).all().get();
         source.create("lost.recreated", 1);
         source.write("lost.recreated", 5);
@@ -380,15 +421,25 @@ class MirrorTest {
                         return source.read("lost.tombstone").stream()
                                 .noneMatch(each -> each.key().equals("key-1"));
                     });
+            producer.send(new ProducerRecord<>("lost.grown", 1, "key", "")).get();
         }
+        set("lost.tombstone", "delete.retention.ms", "86400000");
+        source.admin
+                .deleteRecords(
+                        Map.of(
+                                new TopicPartition("lost.grown", 1),
+                                RecordsToDelete.beforeOffset(1)))
+                .all()
+                .get();
 
         String[] problems = {
             "lost.gap-0: The source deleted offsets 3 to 5",
             "lost.recreated: The source has deleted the topic and created it again",
             "lost.deleted: The source has deleted the topic,",
-            "lost.tombstone-0: The target still has the record at offset 1"
+            "lost.tombstone-0: The target still has the record at offset 1",
+            "lost.grown-1: The source deleted offsets 0 to 0"
         };
-        try (var _ = new Running(source, target, "lost.*")) {
+        try (var _ = new Running(connect(source), "lost.*")) {
             await().atMost(TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(target.mirror("status", "--topics=lost.*").output())
@@ -397,7 +448,9 @@ class MirrorTest {
             target.awaitCopyOf(source, "lost.idle");
         }
         source.write("lost.idle", 1);
-        try (var _ = new Running(source, target, "lost.*")) {
+        source.purge("lost.gap", 7);
+        try (var _ = new Running(withoutGroups(connect(source)), "lost.*")) {
+            target.awaitCopyOf(source, "lost.gap");
             target.awaitCopyOf(source, "lost.idle");
         }
         assertThat(fails(target.mirror("status", "--topics=lost.*")))
@@ -423,40 +476,74 @@ class MirrorTest {
     }
 
     @Test
-    void aGroupThatHasMovedToTheTargetKeepsItsOffset() throws Exception {
+    void aGroupFollowsTheSourceUntilItHasMembersInTheTarget() throws Exception {
         var partition = new TopicPartition("moved", 0);
         source.create("moved", 1);
         source.write("moved", 10);
-        source.commit("moved", "moved", 4);
-        try (var mirror = new Running(source, target, "moved")) {
-            await().atMost(TIMEOUT)
-                    .untilAsserted(() ->
-                            assertThat(target.committed("moved"))
-                                    .containsEntry(partition, "4 note"));
-            source.commit("moved", "moved", 2);
-            await().atMost(TIMEOUT)
-                    .untilAsserted(() ->
-                            assertThat(target.committed("moved"))
-                                    .containsEntry(partition, "2 note"));
-            try (var member = target.consumer("group.id", "moved")) {
-                member.subscribe(List.of("moved"));
-                await().pollInSameThread()
-                        .atMost(TIMEOUT)
-                        .until(() -> !member.poll(Duration.ofMillis(50)).isEmpty());
-                source.commit("moved", "moved", 3);
+        for (String group : List.of("reset", "deleted", "classic", "consumer")) {
+            source.commit(group, "moved", 4);
+        }
+        try (var mirror = new Running(connect(source), "moved")) {
+            awaitCommitted("4 note", "reset", "deleted", "classic", "consumer");
+            source.commit("classic", "moved", 2);
+            awaitCommitted("2 note", "classic");
+            try (var classic = member(target, "classic", "classic");
+                    var consumer = member(target, "consumer", "consumer")) {
+                source.commit("classic", "moved", 3);
                 await().atMost(TIMEOUT)
                         .until(() ->
                                 mirror.notes.stream()
                                         .anyMatch(note ->
                                                 note.contains("has members in the target")));
-                assertThat(target.committed("moved")).containsEntry(partition, "2 note");
-                member.commitSync(Map.of(partition, new OffsetAndMetadata(9)));
+                assertThat(target.committed("classic")).containsEntry(partition, "2 note");
+                classic.commitSync(Map.of(partition, new OffsetAndMetadata(9)));
+                consumer.commitSync(Map.of(partition, new OffsetAndMetadata(9)));
             }
         }
-        succeeds(
-                target.mirror(
-                        "promote", sourceConfig, "--topics=moved", "--idle=0s", "--without-acls"));
-        assertThat(target.committed("moved")).containsEntry(partition, "9 ");
+        source.commit("reset", "moved", 1);
+        source.admin.deleteConsumerGroups(List.of("deleted")).all().get();
+
+        String[] promote = {
+            "promote", sourceConfig, "--topics=moved", "--idle=0s", "--without-acls"
+        };
+        try (var _ = member(source, "new-classic", "classic");
+                var _ = member(source, "new-consumer", "consumer")) {
+            assertThat(fails(target.mirror(promote)))
+                    .contains("are committing: new-classic, new-consumer.");
+        }
+        List<String> notes = new CopyOnWriteArrayList<>();
+        try (Connections from = connect(source);
+                Connections to = connect(target)) {
+            var options = new MirrorOptions(List.of("moved"), List.of(), List.of(), false);
+            new Promotion(from, to, options, Run.inRealTime(Limits.of(1, 60_000, 0)), notes::add)
+                    .promote(0, 2, false);
+        }
+        assertThat(String.join(" ", notes))
+                .contains(
+                        "that the source does not have: deleted.",
+                        "higher than in the source: classic, consumer.");
+        awaitCommitted("9 ", "classic", "consumer");
+        awaitCommitted("1 note", "reset");
+        awaitCommitted("4 note", "deleted");
+    }
+
+    private static void awaitCommitted(String offset, String... groups) {
+        for (String group : groups) {
+            await().pollDelay(Duration.ZERO)
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(target.committed(group)).containsValue(offset));
+        }
+    }
+
+    /** Returns once it has read from the topic {@code moved}. */
+    private static KafkaConsumer<String, String> member(
+            Clients cluster, String group, String protocol) {
+        var member = cluster.consumer("group.id", group, "group.protocol", protocol);
+        member.subscribe(List.of("moved"));
+        await().pollInSameThread()
+                .atMost(TIMEOUT)
+                .until(() -> !member.poll(Duration.ofMillis(50)).isEmpty());
+        return member;
     }
 
     @Test
