@@ -76,11 +76,9 @@ final class AccessCopy {
     /** Called after the source is read, so that a revocation after a promotion is never copied. */
     private boolean haveClientsMoved() throws IOException {
         Layout layout = clusters.source().layout();
-        // A topic that the source has deleted is promoted only to keep its records.
         Optional<MirroredTopic> promoted =
                 MirroredTopic.allIn(clusters.router().refresh()).stream()
                         .filter(each -> each.isPromoted() && each.isFrom(layout))
-                        .filter(each -> layout.topics().containsKey(each.name()))
                         .findFirst();
         promoted.ifPresent(topic ->
                 notes.add(

@@ -158,7 +158,7 @@ final class PositionCopy {
                                 List.of(each.target().topic(), each.target().number()),
                                 each.offset()));
         Map<Key, Commit> own = byKey(existing);
-        Set<String> movedBack = movedBack(source, own, result);
+        Map<Key, Commit> movedBack = movedBack(source, own, result);
         for (var entry : existing.entrySet()) {
             String group = entry.getKey();
             if (entry.getValue().hasFailed()) {
@@ -166,7 +166,9 @@ final class PositionCopy {
                 continue;
             }
             List<Commit> commits = new ArrayList<>();
-            for (Commit original : source.offsets().getOrDefault(group, List.of())) {
+            for (Commit read : source.offsets().getOrDefault(group, List.of())) {
+                Key key = Key.of(group, read);
+                Commit original = movedBack.getOrDefault(key, read);
                 Long endOffset = ends.get(List.of(original.topic(), original.partition()));
                 if (endOffset == null) {
                     continue;
@@ -175,10 +177,10 @@ final class PositionCopy {
                         isCopied(original, endOffset)
                                 ? original
                                 : new Commit(original.topic(), original.partition(), endOffset, "");
-                Commit has = own.get(Key.of(group, original));
+                Commit has = own.get(key);
                 if (has == null
                         || isOutdated(has, original, wanted)
-                        || (isAhead(has, original) && movedBack.contains(group))) {
+                        || movedBack.containsKey(key)) {
                     commits.add(wanted);
                 }
             }
@@ -197,12 +199,12 @@ final class PositionCopy {
     }
 
     /**
-     * The groups that must follow the source back. The source is read again, because another
-     * process may have copied later offsets since the snapshot.
+     * The lower offsets to which groups must follow the source. The source is read again, because
+     * another process may have copied later offsets since the snapshot.
      *
      * @param own the offsets in the target
      */
-    private Set<String> movedBack(Snapshot source, Map<Key, Commit> own, Result result)
+    private Map<Key, Commit> movedBack(Snapshot source, Map<Key, Commit> own, Result result)
             throws IOException {
         Set<String> groups = new TreeSet<>();
         source.offsets()
@@ -225,12 +227,8 @@ final class PositionCopy {
         groups.removeAll(result.ahead());
         Map<Key, Commit> latest =
                 byKey(sourceGroups.offsets(sourceGroups.coordinators(groups), false));
-        groups.removeIf(group ->
-                source.offsets().getOrDefault(group, List.of()).stream()
-                        .anyMatch(each ->
-                                isAhead(own.get(Key.of(group, each)), each)
-                                        && !each.equals(latest.get(Key.of(group, each)))));
-        return groups;
+        latest.entrySet().removeIf(each -> !isAhead(own.get(each.getKey()), each.getValue()));
+        return latest;
     }
 
     private static boolean isAhead(@Nullable Commit has, Commit original) {

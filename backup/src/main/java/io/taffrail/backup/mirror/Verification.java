@@ -93,10 +93,14 @@ public final class Verification {
     /** The records of a gap are gone from both clusters, so only the status shows it. */
     private List<String> knownProblems(
             MirroredTopic topic, Layout source, @Nullable MirrorStatus reported) {
-        Set<String> problems =
-                new LinkedHashSet<>(
-                        TopicStatus.of(topic, reported, Map.of(), clusters.run().nowMs())
-                                .problems());
+        Set<String> problems = new LinkedHashSet<>();
+        for (PartitionRef partition : PartitionRef.allOf(topic.image())) {
+            Problem stored = PartitionCopies.statusOf(partition, reported).problem();
+            // The other kind is about the mirror's process, and not about these records.
+            if (stored != null && stored.kind() != Problem.Kind.OTHER && !topic.isPromoted()) {
+                problems.add(TopicStatus.describe(partition, stored));
+            }
+        }
         Problem problem = topic.problemIn(source);
         PublicCluster.Topic original = topic.in(source);
         if (problem != null) {

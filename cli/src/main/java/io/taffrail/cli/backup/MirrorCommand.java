@@ -194,6 +194,10 @@ public final class MirrorCommand {
                                 Output.column("PROBLEMS", each -> each.problems().size())));
                 topics.forEach(each ->
                         each.problems().forEach(problem -> output.note(Output.printable(problem))));
+                if (topics.stream().anyMatch(each -> each.state().equals("promoted"))) {
+                    output.note(
+                            "ACLs and quotas are not copied from the source of a promoted topic");
+                }
                 return topics.stream().anyMatch(TopicStatus::needsAttention) ? 1 : 0;
             }
         }

@@ -63,6 +63,11 @@ final class ConfigRules {
                 return Decision.unchanged(new Rejected(rejection.get()));
             }
         }
+        // Some tools delete undeclared settings, but this one keeps a mirror from copying ACLs.
+        String source = before.get(MirrorConfigs.SOURCE);
+        if (source != null && command.resource().type() == ConfigResource.Type.TOPIC) {
+            after.putIfAbsent(MirrorConfigs.SOURCE, source);
+        }
         Optional<Rejection> error =
                 LevelGatedSettings.checkLevel(image, after)
                         .or(() -> RebalanceRules.memberRemovalRejection(before, after))

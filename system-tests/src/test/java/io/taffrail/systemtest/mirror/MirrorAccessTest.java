@@ -113,6 +113,8 @@ class MirrorAccessTest {
 
                 assertThat(target.mirror("promote", from, "--topics=first", "--idle=0s").output())
                         .contains("promoted 1 topic");
+                assertThat(target.mirror("verify", from, "--exclude=taken").exitCode()).isZero();
+                source.admin.deleteTopics(List.of("first")).all().get();
                 source.admin.deleteAcls(List.of(ann.toFilter())).all().get();
                 target.admin.deleteAcls(List.of(eve.toFilter())).all().get();
                 await().atMost(TIMEOUT)
@@ -122,6 +124,7 @@ class MirrorAccessTest {
                     .contains("promoted 1 topic");
 
             assertThat(acls(target)).containsExactlyInAnyOrder(ann, staff);
+            assertThat(target.mirror("status").output()).contains("ACLs and quotas are not copied");
         }
     }
 
@@ -129,7 +132,7 @@ class MirrorAccessTest {
     void onlyASuperUserCanPromoteOrCreateAMirroredTopic() throws Exception {
         try (var node = start("node", EVERY_CLIENT);
                 var cluster = new Clients(node.bootstrapServers())) {
-            cluster.create("copy", 1, "mirror.in.progress", "true");
+            cluster.create("copy", 1, "mirror.in.progress", "true", "mirror.source", "a/b");
             var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
             cluster.admin
                     .alterUserScramCredentials(
@@ -160,7 +163,9 @@ class MirrorAccessTest {
                             HttpResponse.BodyHandlers.ofString());
             assertThat(response.body()).contains("only a super user");
             deleteSetting(cluster, "retention.ms");
+            deleteSetting(cluster, "mirror.source");
 
+            assertThat(cluster.setting("copy", "mirror.source")).isEqualTo("a/b");
             assertThat(cluster.setting("copy", "mirror.in.progress")).isEqualTo("true");
             Path settings =
                     Files.writeString(

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -485,6 +486,19 @@ class MirrorTest {
         }
         try (var mirror = new Running(connect(source), "moved")) {
             awaitCommitted("4 note", "reset", "deleted", "classic", "consumer");
+            var commits = new AtomicInteger();
+            await().pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(TIMEOUT)
+                    .until(() -> {
+                        // A group that replays commits again before the mirror has followed it.
+                        var next = new OffsetAndMetadata(3, "commit " + commits.incrementAndGet());
+                        source.admin
+                                .alterConsumerGroupOffsets("reset", Map.of(partition, next))
+                                .all()
+                                .get();
+                        return target.committed("reset").get(partition).startsWith("3 ");
+                    });
             source.commit("classic", "moved", 2);
             awaitCommitted("2 note", "classic");
             try (var classic = member(target, "classic", "classic");

@@ -53,13 +53,14 @@ public final class MirrorConfigs {
     }
 
     /**
-     * @param changes new values by name; null deletes a setting
+     * @param changes new values by name; null deletes a setting, except {@link #SOURCE}
      */
     public static boolean areChangedBy(
             MetadataImage image, String topic, Map<String, @Nullable String> changes) {
         Map<String, String> own = image.configs(ConfigResource.topic(topic));
         return NAMES.stream()
                 .filter(changes::containsKey)
+                .filter(name -> !name.equals(SOURCE) || changes.get(name) != null)
                 .anyMatch(name -> !Objects.equals(changes.get(name), own.get(name)));
     }
 
