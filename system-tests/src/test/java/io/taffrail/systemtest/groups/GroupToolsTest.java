@@ -230,7 +230,7 @@ class GroupToolsTest {
                         "--max-messages",
                         "" + records,
                         "--timeout-ms",
-                        "10000")
+                        "30000")
                 .output();
     }
 

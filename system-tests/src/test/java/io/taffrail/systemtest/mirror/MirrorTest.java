@@ -272,6 +272,10 @@ class MirrorTest {
                 source.ends("shop.orders").get(new TopicPartition("shop.orders", 0)));
         source.purge("shop.stamped", 5);
 
+        for (String how : List.of(sourceConfig, "--force")) {
+            assertThat(succeeds(target.mirror("promote", how, "--topics=shop.*", "--dry-run")))
+                    .contains("would promote 4 topics");
+        }
         String[] promote = {"promote", sourceConfig, "--topics=shop.*,_schemas", "--idle=0s"};
         assertThat(succeeds(target.mirror(promote))).contains("promoted 5 topics");
         for (String topic : topics) {
