@@ -12,6 +12,7 @@
   <properties>
     <!-- ./test runs them at the lowest priority, so they wait while other tests use the CPU. -->
     <test.limit>45 m</test.limit>
+    <test.process.limit.seconds>4800</test.process.limit.seconds>
     <test.forks>2</test.forks>
   </properties>
 

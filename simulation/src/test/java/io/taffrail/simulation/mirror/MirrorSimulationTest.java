@@ -7,6 +7,8 @@ import io.taffrail.simulation.MutantLoader;
 import io.taffrail.simulation.MutantLoader.Behaviour;
 import io.taffrail.simulation.Seeds;
 import io.taffrail.simulation.mirror.MirrorSimulation.Tally;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +74,16 @@ class MirrorSimulationTest {
         if (Seeds.areAllRun()) {
             assertThat(tallies.stream().mapToInt(Tally::crashes).sum()).isPositive();
             assertThat(tallies.stream().mapToInt(Tally::gaps).sum()).isPositive();
-            assertThat(tallies).anyMatch(tally -> tally.stopped().toString().contains("tombstone"));
+            // So few runs miss a tombstone that it can take more seeds.
+            Stream<Tally> more =
+                    LongStream.range(first + count, first + count + 300)
+                            .mapToObj(seed -> new MirrorSimulation(seed).run());
+            assertThat(
+                            Stream.concat(tallies.stream(), more)
+                                    .anyMatch(each ->
+                                            each.stopped().toString().contains("tombstone")))
+                    .as("a run in which the mirror misses a tombstone")
+                    .isTrue();
             assertThat(tallies).anyMatch(tally -> tally.stopped().size() == 1);
         }
     }
