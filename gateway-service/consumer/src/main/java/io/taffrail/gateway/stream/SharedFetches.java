@@ -26,7 +26,6 @@ public final class SharedFetches {
     private final KnownSchemas schemas;
     private final Semaphore catchUpReads;
     private final EncodingMemory encodings;
-    private final Executor threads;
     private final AtomicLong ringBytes = new AtomicLong();
     private final Map<Feed, SharedFetch> fetches = new HashMap<>();
     private final Set<SubscriptionRunner> running = ConcurrentHashMap.newKeySet();
@@ -47,7 +46,6 @@ public final class SharedFetches {
         this.schemas = schemas;
         this.committed = reader.of(Isolation.COMMITTED);
         this.uncommitted = reader.of(Isolation.UNCOMMITTED);
-        this.threads = new RunQueue(task -> committed.sleeper().start(task));
         this.limits = limits;
         this.encodings = new EncodingMemory(limits);
         this.catchUpReads = new Semaphore(limits.catchUpReads());
@@ -119,9 +117,9 @@ public final class SharedFetches {
         return isolation == Isolation.COMMITTED ? committed : uncommitted;
     }
 
-    /** Runs the subscriptions that have work. */
+    /** Starts the threads of subscriptions. */
     Executor threads() {
-        return threads;
+        return committed.sleeper()::start;
     }
 
     /** The schemas that the fetched records may use. */
