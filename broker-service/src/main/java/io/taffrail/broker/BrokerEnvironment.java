@@ -9,6 +9,8 @@ import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.store.LogWork;
+import io.taffrail.broker.tier.Bucket;
+import io.taffrail.broker.tier.TierLimits;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.memory.NodeMemory;
@@ -26,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a {@link BrokerNode} gets from its machine: time, randomness, memory, the disk,
@@ -75,6 +78,15 @@ public interface BrokerEnvironment {
     Disk disk();
 
     StorageLimits storageLimits();
+
+    /** Opens the object store without waiting for it; null if the broker has none. Called once. */
+    default @Nullable Bucket newBucket() {
+        return null;
+    }
+
+    default TierLimits tierLimits() {
+        return TierLimits.DEFAULT;
+    }
 
     Loop newLoop(String name);
 

@@ -28,6 +28,8 @@ import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.store.HungDisks;
 import io.taffrail.broker.store.LogDirStore;
+import io.taffrail.broker.tier.TierPorts;
+import io.taffrail.broker.tier.Tiering;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.NodeAccess;
 import io.taffrail.kernel.disk.DiskProbe;
@@ -53,9 +55,12 @@ import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.protocol.server.ApiVersionsHandler;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.SharedListener;
+import io.taffrail.protocol.wire.ChangeTiersRequest;
+import io.taffrail.protocol.wire.ChangeTiersResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -73,6 +78,7 @@ public final class BrokerNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNode.class);
     private static final long HEARTBEAT_MS = 500;
     private static final long RETRY_MS = 100;
+    private static final long TIER_CHANGE_TIMEOUT_MS = 5_000;
 
     private final BrokerConfig config;
     private final BrokerEnvironment environment;
@@ -99,6 +105,7 @@ public final class BrokerNode implements AutoCloseable {
     private @Nullable FetchersByLoop fetchers;
     private volatile CompactionRunner compactor = CompactionRunner.NONE;
     private volatile @Nullable Queues queues;
+    private volatile @Nullable Tiering tiering;
     private @Nullable KafkaListeners listeners;
     private volatile List<Endpoint> endpoints = List.of();
     private volatile PeriodicTasks.Settings settings;
@@ -201,9 +208,13 @@ public final class BrokerNode implements AutoCloseable {
                             link::image,
                             environment.pool(NodeMemory.Use.REPLICATION));
             var replicas = new FetchersByLoop(loops.partitions(), peers::leaderSource, throttle);
+            var tiers = new Tiering(environment.newBucket(), tierPorts());
+            tiering = tiers;
             var following =
                     new Partitions(
-                            ports(opened, replicas, peers), loops.partitions(), this::configs);
+                            ports(opened, replicas, peers, tiers),
+                            loops.partitions(),
+                            this::configs);
             partitions = following;
             CompactionRunner compacting =
                     environment.newCompactor(
@@ -217,6 +228,7 @@ public final class BrokerNode implements AutoCloseable {
                 readSettings(image);
                 replicas.follow(image);
                 following.follow(image);
+                tiers.follow(image);
                 isrChanges.follow(image);
                 compacting.follow(CompactorSettings.of(image, configs(image)));
             });
@@ -270,6 +282,9 @@ public final class BrokerNode implements AutoCloseable {
                         .begin();
             }
             link.declare(config.properties());
+            if (tiers.hasStore()) {
+                link.declareStore();
+            }
             link.register(opened.directoryIds());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -295,7 +310,28 @@ public final class BrokerNode implements AutoCloseable {
         return QuotaEnforcer.wrap(ApiAuthorizer.wrap(audited, link::image), quotas, clock);
     }
 
-    private PartitionPorts ports(LogStore logs, FetchersByLoop replicas, PeerRecords peers) {
+    private TierPorts tierPorts() {
+        return new TierPorts(
+                nodeId(),
+                incarnationId,
+                clock,
+                loops.link(),
+                environment.newWorker("uploads"),
+                () -> environment.newId().getLeastSignificantBits(),
+                environment::pool,
+                environment.tierLimits(),
+                link::image,
+                link::refresh,
+                changes ->
+                        link.send(
+                                new ChangeTiersRequest(nodeId(), changes),
+                                TIER_CHANGE_TIMEOUT_MS,
+                                ChangeTiersResponse.class),
+                () -> settings.tierIntervalMs());
+    }
+
+    private PartitionPorts ports(
+            LogStore logs, FetchersByLoop replicas, PeerRecords peers, Tiering tiers) {
         return new PartitionPorts(
                 config.nodeId(),
                 clock,
@@ -321,7 +357,8 @@ public final class BrokerNode implements AutoCloseable {
                                         peers,
                                         link::image,
                                         this::firstPartition),
-                                link::refresh)));
+                                link::refresh)),
+                tiers);
     }
 
     /** Partition 0 of the topic with that ID, if this broker hosts it. */
@@ -356,6 +393,7 @@ public final class BrokerNode implements AutoCloseable {
         local.caughtUp();
 
         Recovery.begin(logs, local);
+        Objects.requireNonNull(tiering).begin();
     }
 
     public int nodeId() {
@@ -389,6 +427,11 @@ public final class BrokerNode implements AutoCloseable {
     /** Null before the broker has discovered its cluster. */
     public @Nullable Queues queues() {
         return queues;
+    }
+
+    /** Null before the broker has discovered its cluster. */
+    public @Nullable Tiering tiering() {
+        return tiering;
     }
 
     /** Inbound and outbound traffic since startup. */
@@ -463,6 +506,10 @@ public final class BrokerNode implements AutoCloseable {
                         () -> {
                             client.close();
                             loops.close();
+                            Tiering tiers = tiering;
+                            if (tiers != null) {
+                                tiers.close();
+                            }
                         },
                         worker);
     }

@@ -7,6 +7,7 @@ import io.taffrail.broker.store.HungDisks;
 import io.taffrail.broker.store.LogDirStore;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.disk.DiskProbe;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
@@ -54,14 +55,20 @@ final class PeriodicTasks {
      * @param replicaLagMaxMs {@code replica.lag.time.max.ms}
      * @param retentionCheckMs {@code log.retention.check.interval.ms}
      * @param producerExpirationMs {@code producer.id.expiration.ms}
+     * @param tierIntervalMs {@code remote.log.manager.task.interval.ms}
      */
-    record Settings(long replicaLagMaxMs, long retentionCheckMs, long producerExpirationMs) {
+    record Settings(
+            long replicaLagMaxMs,
+            long retentionCheckMs,
+            long producerExpirationMs,
+            long tierIntervalMs) {
 
         static Settings of(EffectiveConfigs configs) {
             return new Settings(
                     configs.brokerLong(BrokerConfigs.REPLICA_LAG_TIME_MAX_MS),
                     configs.brokerLong(BrokerConfigs.LOG_RETENTION_CHECK_INTERVAL_MS),
-                    configs.brokerLong(BrokerConfigs.PRODUCER_ID_EXPIRATION_MS));
+                    configs.brokerLong(BrokerConfigs.PRODUCER_ID_EXPIRATION_MS),
+                    configs.brokerLong(TierConfigs.TASK_INTERVAL_MS));
         }
     }
 

@@ -2,6 +2,7 @@ package io.taffrail.broker.api;
 
 import io.taffrail.broker.partition.Acks;
 import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.PendingAppend;
 import io.taffrail.broker.storage.log.PartitionLog;
@@ -93,7 +94,7 @@ public final class AppendIfHandler implements ApiHandler {
                         receivedNs + request.timeoutMs() * 1_000_000L,
                         () -> {},
                         result -> respond.accept(response(result)),
-                        log -> isUnchanged(respond, log, request.condition(), batch)));
+                        log -> isUnchanged(respond, partition, log, request.condition(), batch)));
     }
 
     private static @Nullable Rejection validate(
@@ -130,6 +131,7 @@ public final class AppendIfHandler implements ApiHandler {
      */
     private static boolean isUnchanged(
             Consumer<AppendIfResponse> respond,
+            Partition partition,
             PartitionLog log,
             AppendCondition condition,
             ByteBuffer batch) {
@@ -138,7 +140,10 @@ public final class AppendIfHandler implements ApiHandler {
             return true;
         }
         try {
-            AppendOutcome conflict = conflict(log.view(), condition);
+            AppendOutcome conflict =
+                    skipsUploaded(partition, log, condition)
+                            ? new AppendOutcome.ReadAgain()
+                            : conflict(log.view(), condition);
             if (conflict != null) {
                 respond.accept(AppendIfResponse.of(conflict));
             }
@@ -163,6 +168,17 @@ public final class AppendIfHandler implements ApiHandler {
                         producer.producerId() == header.producerId()
                                 && producer.epoch() == header.producerEpoch()
                                 && producer.lastSequence() == header.lastSequence());
+    }
+
+    /** Whether the sender has yet to search records that are no longer local. */
+    private static boolean skipsUploaded(
+            Partition partition, PartitionLog log, AppendCondition condition) {
+        PartitionView view = partition.view();
+        return !condition.isOnWholeLog()
+                && view != null
+                && !view.tier().isEmpty()
+                && Math.max(condition.searchedTo(), view.startOffset())
+                        < log.view().logStartOffset();
     }
 
     private static @Nullable AppendOutcome conflict(LogView log, AppendCondition condition)

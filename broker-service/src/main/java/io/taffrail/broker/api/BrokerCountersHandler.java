@@ -191,7 +191,7 @@ final class BrokerCountersHandler implements ApiHandler {
         return new Replica(
                 partition.id().partition(),
                 view.isLeader(),
-                view.log().logStartOffset(),
+                view.startOffset(),
                 view.highWatermark(),
                 view.log().sizeInBytes(),
                 followers);

@@ -202,8 +202,10 @@ final class FetchOperation {
                             ? Integer.MAX_VALUE
                             : Math.max(bytes, Math.min(available, requested.partitionMaxBytes()));
             outcome.bytes += bytes;
+            // Clients retry at once, so an outage of the object store is reported when the wait
+            // ends.
             outcome.mustRespond |=
-                    data.errorCode() != Errors.NONE.code()
+                    (data.errorCode() != Errors.NONE.code() && !partitionRead.isStoreUnavailable())
                             || data.divergingEpoch().epoch() >= 0
                             || data.preferredReadReplica() >= 0
                             || lacksLogStartOffset(position, data)
@@ -353,6 +355,7 @@ final class FetchOperation {
                 position.markSent(data);
                 if (exchange.version() < CURRENT_LEADER_FROM) {
                     data.setCurrentLeader(new FetchResponseData.LeaderIdAndEpoch());
+                    data.unknownTaggedFields().clear();
                 }
                 if (hasUpdate || !incremental) {
                     add(response, position.key, data);

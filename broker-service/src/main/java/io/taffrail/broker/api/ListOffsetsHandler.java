@@ -5,11 +5,16 @@ import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.TimestampOffset;
+import io.taffrail.broker.tier.NotLoadedException;
+import io.taffrail.broker.tier.RemoteStorageException;
+import io.taffrail.broker.tier.Upload;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.ErrorDetail;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * ListOffsets 1–11 (KIP-79 timestamps, KIP-320 epochs, KIP-734 max timestamp, KIP-405 and KIP-1005
- * tiered storage). There is only one tier: all data is local.
+ * ListOffsets 1–11 (KIP-79 timestamps, KIP-320 epochs, KIP-734 max timestamp, KIP-405, KIP-1005 and
+ * KIP-1023 tiered storage).
  */
 final class ListOffsetsHandler implements ApiHandler {
 
@@ -45,6 +50,7 @@ final class ListOffsetsHandler implements ApiHandler {
     private static final byte READ_COMMITTED = 1;
     private static final int LEADER_EPOCHS_FROM = 4;
     private static final int NOT_AVAILABLE_FROM = 5;
+    private static final int TAGGED_FIELDS_FROM = 6;
 
     private final Partitions partitions;
 
@@ -106,24 +112,38 @@ final class ListOffsetsHandler implements ApiHandler {
             partitionResponse.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
             return CompletableFuture.completedFuture(null);
         }
-        return partition
-                .open()
-                .handle((view, failure) -> {
-                    Errors error =
-                            failure != null
-                                    ? Errors.KAFKA_STORAGE_ERROR
-                                    : fill(
-                                            partitionResponse,
-                                            partition,
-                                            view,
-                                            requested,
-                                            isolationLevel);
-                    partitionResponse.setErrorCode(errorForVersion(version, error).code());
-                    if (version < LEADER_EPOCHS_FROM) {
-                        partitionResponse.setLeaderEpoch(-1);
+        return RemoteLookup.run(
+                        partition, view -> lookUp(partition, view, requested, isolationLevel))
+                .handle((found, failure) -> {
+                    if (failure == null) {
+                        partitionResponse
+                                .setOffset(found.offset())
+                                .setTimestamp(found.timestamp())
+                                .setLeaderEpoch(
+                                        version < LEADER_EPOCHS_FROM ? -1 : found.leaderEpoch())
+                                .setErrorCode(
+                                        errorForVersion(version, Errors.forCode(found.errorCode()))
+                                                .code());
+                    } else {
+                        partitionResponse.setErrorCode(RemoteLookup.error(failure).code());
+                        if (version >= TAGGED_FIELDS_FROM
+                                && failure instanceof RemoteStorageException remote) {
+                            ErrorDetail.addTo(
+                                    partitionResponse, String.valueOf(remote.getMessage()));
+                        }
                     }
                     return null;
                 });
+    }
+
+    private static ListOffsetsPartitionResponse lookUp(
+            Partition partition,
+            PartitionView view,
+            ListOffsetsPartition requested,
+            byte isolationLevel)
+            throws IOException {
+        ListOffsetsPartitionResponse found = unknown(requested);
+        return found.setErrorCode(fill(found, partition, view, requested, isolationLevel).code());
     }
 
     /** Both errors are retriable, but older clients know only the older code. */
@@ -138,12 +158,14 @@ final class ListOffsetsHandler implements ApiHandler {
             Partition partition,
             PartitionView view,
             ListOffsetsPartition requested,
-            byte isolationLevel) {
+            byte isolationLevel)
+            throws IOException {
         Errors leaderError = PartitionRead.checkLeader(view, requested.currentLeaderEpoch());
         if (leaderError != Errors.NONE) {
             return leaderError;
         }
         LogView log = view.log();
+        TierImage tier = view.tier();
         long latest =
                 isolationLevel == READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
         try {
@@ -157,16 +179,30 @@ final class ListOffsetsHandler implements ApiHandler {
             }
             if (timestamp == LATEST) {
                 offset(partitionResponse, log, latest);
-            } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-                offset(partitionResponse, log, log.logStartOffset());
+            } else if (timestamp == EARLIEST) {
+                offset(partitionResponse, log, view.startOffset());
+            } else if (timestamp == EARLIEST_LOCAL) {
+                offset(partitionResponse, log, Math.max(view.startOffset(), log.logStartOffset()));
             } else if (timestamp == MAX_TIMESTAMP) {
-                found(partitionResponse, log.maxTimestamp(), latest);
+                found(partitionResponse, view.records().maxTimestamp(), latest);
             } else if (timestamp >= 0) {
-                found(partitionResponse, log.lookupByTimestamp(timestamp), latest);
-            } else if (timestamp != LATEST_TIERED && timestamp != EARLIEST_PENDING_UPLOAD) {
+                found(partitionResponse, view.records().lookupByTimestamp(timestamp), latest);
+            } else if (timestamp == LATEST_TIERED) {
+                if (!tier.isEmpty()) {
+                    partitionResponse
+                            .setOffset(tier.endOffset() - 1)
+                            .setLeaderEpoch(tier.lastEpoch());
+                }
+            } else if (timestamp == EARLIEST_PENDING_UPLOAD) {
+                if (partition.isTiered()) {
+                    offset(partitionResponse, log, Upload.startOffset(tier, log));
+                }
+            } else {
                 return Errors.UNSUPPORTED_VERSION;
             }
             return Errors.NONE;
+        } catch (NotLoadedException | RemoteStorageException e) {
+            throw e;
         } catch (IOException e) {
             LOG.error("cannot look up {} in {}", requested.timestamp(), partition.id(), e);
             partition.onUnreadable(e);

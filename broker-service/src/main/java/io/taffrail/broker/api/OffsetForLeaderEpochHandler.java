@@ -3,10 +3,12 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.tier.RemoteLog;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,28 +63,39 @@ final class OffsetForLeaderEpochHandler implements ApiHandler {
                     ErrorTable.code(partitions.notFoundError(topic, requested.partition())));
             return CompletableFuture.completedFuture(null);
         }
-        return partition
-                .open()
-                .handle((view, failure) -> {
-                    Errors error =
-                            failure != null
-                                    ? Errors.KAFKA_STORAGE_ERROR
-                                    : fill(result, view, requested);
-                    result.setErrorCode(error.code());
-                    return null;
-                });
+        return RemoteLookup.run(partition, view -> lookUp(partition, view, requested))
+                .handle((found, failure) ->
+                        failure != null
+                                ? result.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code())
+                                : result.setErrorCode(found.errorCode())
+                                        .setLeaderEpoch(found.leaderEpoch())
+                                        .setEndOffset(found.endOffset()));
     }
 
-    private static Errors fill(
-            EpochEndOffset result, PartitionView view, OffsetForLeaderPartition requested) {
+    private EpochEndOffset lookUp(
+            Partition partition, PartitionView view, OffsetForLeaderPartition requested)
+            throws IOException {
         Errors leaderError = PartitionRead.checkLeader(view, requested.currentLeaderEpoch());
-        if (leaderError == Errors.NONE) {
-            // Use the log end offset: after an election, the high watermark may be behind what a
-            // consumer has read. The consumer would conclude that the log was truncated, and
-            // rewind.
-            var end = view.log().endOffsetFor(requested.leaderEpoch());
-            result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
+        if (leaderError != Errors.NONE) {
+            return new EpochEndOffset().setErrorCode(leaderError.code());
         }
-        return leaderError;
+        // Use the log end offset: after an election, the high watermark may be behind what a
+        // consumer
+        // has read. The consumer would conclude that the log was truncated, and rewind.
+        int epoch = requested.leaderEpoch();
+        var end = view.log().endOffsetFor(epoch);
+        // An epoch without local records seems to end where they begin. That hides a truncation,
+        // but
+        // needs no download, so it is corrected only if there can have been one.
+        RemoteLog remote = view.remote();
+        if (remote != null
+                && end.epoch() >= 0
+                && view.startOffset() < end.endOffset()
+                && end.endOffset() <= view.log().logStartOffset()
+                && epoch < partitions.uncleanEpoch(partition.id())) {
+            var uploaded = remote.endOffsetFor(epoch);
+            end = uploaded.epoch() >= 0 && uploaded.endOffset() <= end.endOffset() ? uploaded : end;
+        }
+        return new EpochEndOffset().setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
     }
 }

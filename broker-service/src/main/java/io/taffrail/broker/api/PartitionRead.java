@@ -12,13 +12,17 @@ import io.taffrail.broker.partition.ReplicaRead.Rejected;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.EpochComparison;
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.ReadResult;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
+import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
+import io.taffrail.broker.tier.Block;
+import io.taffrail.broker.tier.NotLoadedException;
+import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.SharedChannel;
+import io.taffrail.protocol.wire.ErrorDetail;
 import io.taffrail.protocol.wire.RegionRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,6 +49,7 @@ final class PartitionRead {
     private final Partitions partitions;
     private final ReadReplicas replicas;
     private long availableBytes;
+    private boolean isStoreUnavailable;
 
     PartitionRead(Partitions partitions, ReadReplicas replicas) {
         this.partitions = partitions;
@@ -66,6 +71,7 @@ final class PartitionRead {
             BiConsumer<Partition, PartitionView> onLogMatched) {
         var data = empty(requested);
         availableBytes = 0;
+        isStoreUnavailable = false;
         if (partition == null) {
             return data.setErrorCode(missing.code());
         }
@@ -94,6 +100,11 @@ final class PartitionRead {
     /** The {@link LogSlice#availableBytes} of the last read. */
     long availableBytes() {
         return availableBytes;
+    }
+
+    /** Whether the last read failed only because the object store did, which a wait may cure. */
+    boolean isStoreUnavailable() {
+        return isStoreUnavailable;
     }
 
     private PartitionData forReplica(
@@ -142,8 +153,16 @@ final class PartitionRead {
         if (status != Errors.NONE) {
             return reject(data, partition, status);
         }
-        describe(data, view);
-        int nearest = view.isLeader() ? replicas.nearest(partition.id(), reader.rack()) : HERE;
+        // Only the leader knows the current tier, and which of its objects still exist.
+        long offset = requested.fetchOffset();
+        if (!view.isLeader() && view.remote() != null && offset < view.log().logStartOffset()) {
+            return reject(data, partition, Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+        describe(data, view).setLogStartOffset(view.startOffset());
+        int nearest =
+                view.isLeader() && offset >= view.tier().endOffset()
+                        ? replicas.nearest(partition.id(), reader.rack())
+                        : HERE;
         if (nearest != HERE) {
             partition.pendingReplicaFetches().markHasReaders();
             return data.setPreferredReadReplica(nearest);
@@ -153,15 +172,16 @@ final class PartitionRead {
         if (leaderEpochEnd != null) {
             return diverge(data, leaderEpochEnd);
         }
-        slice(
-                data,
-                partition,
-                view,
-                requested,
-                maxBytes,
-                reader.maxOffset(view),
-                minOneBatch,
-                reader);
+        data =
+                slice(
+                        data,
+                        partition,
+                        view,
+                        requested,
+                        maxBytes,
+                        reader.maxOffset(view),
+                        minOneBatch,
+                        reader);
         // The previous leader may have acknowledged more, so this is not known to be the end.
         boolean isEndUnknown =
                 !view.isHighWatermarkCurrent()
@@ -179,7 +199,7 @@ final class PartitionRead {
             long maxOffset,
             boolean minOneBatch,
             Reader reader) {
-        LogView log = view.log();
+        ReadableLog log = reader.isReplica() ? view.log() : view.records();
         long from = requested.fetchOffset();
         try {
             // Replicas also receive the empty batches of a compacted log.
@@ -192,6 +212,14 @@ final class PartitionRead {
             }
             availableBytes = found instanceof LogSlice slice ? slice.availableBytes() : 0;
             return with(data, found);
+        } catch (NotLoadedException e) {
+            // Without a high watermark, so that no reader takes it for the end. The download wakes
+            // the fetch.
+            return empty(requested);
+        } catch (RemoteStorageException e) {
+            isStoreUnavailable = !e.isPermanent();
+            ErrorDetail.addTo(data, String.valueOf(e.getMessage()));
+            return data.setErrorCode(RemoteLookup.error(e).code());
         } catch (DamagedLogException e) {
             partition.onUnreadable(e);
             return data.setErrorCode(corruptionError(partition).code());
@@ -294,18 +322,24 @@ final class PartitionRead {
             case OutOfRange outside -> data.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
             case LogSlice slice -> {
                 AppendFile file = slice.file();
-                yield file == null ? data : data.setRecords(records(file, slice));
+                yield file == null
+                        ? data
+                        : data.setRecords(records(file, slice.position(), slice.sizeInBytes()));
             }
         };
     }
 
-    private static BaseRecords records(AppendFile file, LogSlice slice) throws IOException {
+    private static BaseRecords records(AppendFile file, long position, int sizeBytes)
+            throws IOException {
         SharedChannel channel = file.channelOrNull();
         if (channel != null) {
-            return new RegionRecords(channel, slice.position(), slice.sizeInBytes());
+            return new RegionRecords(channel, position, sizeBytes);
         }
-        ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-        file.read(bytes, slice.position());
+        if (file instanceof Block block) {
+            return MemoryRecords.readableRecords(block.bytes(position, sizeBytes));
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
+        file.read(bytes, position);
         return MemoryRecords.readableRecords(bytes.flip());
     }
 }

@@ -2,6 +2,7 @@ package io.taffrail.broker.api;
 
 import io.taffrail.broker.partition.Acks;
 import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.PendingAppend;
 import io.taffrail.broker.storage.validation.AppendOrigin;
@@ -330,12 +331,12 @@ final class ProduceHandler implements ApiHandler {
                                 .setErrorCode(ErrorTable.code(ErrorCode.DUPLICATE_SEQUENCE_NUMBER))
                                 .setErrorMessage(
                                         "the batch is a duplicate, and its original offset is no longer known")
-                                .setLogStartOffset(appended.logStartOffset());
+                                .setLogStartOffset(startOffset(partition, appended));
                 case Appended appended ->
                         partitionResponse
                                 .setBaseOffset(appended.firstOffset())
                                 .setLogAppendTimeMs(appended.logAppendTimeMs())
-                                .setLogStartOffset(appended.logStartOffset());
+                                .setLogStartOffset(startOffset(partition, appended));
                 case Rejected rejected -> {
                     Rejected limited = recordErrorLimit.limit(rejected);
                     reject(partitionResponse, limited.rejected());
@@ -396,5 +397,13 @@ final class ProduceHandler implements ApiHandler {
                 exchange.respondNothing();
             }
         }
+    }
+
+    /** The log reports only its local start. */
+    private static long startOffset(Partition partition, Appended appended) {
+        PartitionView view = partition.view();
+        return view == null || view.remote() == null
+                ? appended.logStartOffset()
+                : view.startOffset();
     }
 }

@@ -206,11 +206,11 @@ final class KafkaNames {
             PartitionView view = replica.view();
             sizes.add(replica.sizeBytes(), labels);
             if (view != null) {
-                starts.add(view.log().logStartOffset(), labels);
+                starts.add(view.startOffset(), labels);
                 ends.add(view.log().endOffset(), labels);
             }
             if (view != null && view.isLeader()) {
-                oldest.add(view.log().logStartOffset(), labels);
+                oldest.add(view.startOffset(), labels);
                 current.add(view.highWatermark(), labels);
             }
             if (replica.isLeader()) {

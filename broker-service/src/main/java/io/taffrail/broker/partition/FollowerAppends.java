@@ -150,6 +150,10 @@ final class FollowerAppends {
                     restartAtLeaderStart(log, outside.logStartOffset());
                     whenDurable(log, UpTo::new, done);
                 }
+                case LeaderResponse.Uploaded uploaded -> {
+                    restartAfter(log, uploaded);
+                    whenDurable(log, UpTo::new, done);
+                }
                 case LeaderResponse.Rejected rejected ->
                         tryLater(log, rejected.reason().message(), done);
             }
@@ -275,6 +279,19 @@ final class FollowerAppends {
                 offset,
                 log.view().endOffset());
         restartAt(log, offset);
+    }
+
+    private void restartAfter(PartitionLog log, LeaderResponse.Uploaded uploaded)
+            throws IOException {
+        long offset = uploaded.endOffset();
+        protectCommitted(log.view(), offset, false);
+        LOG.info(
+                "restarting the log of {} after the uploaded records, at offset {}: it ended at {}",
+                id,
+                offset,
+                log.view().endOffset());
+        log.truncateFullyAndStartAt(offset, uploaded.producers(), clock.nowMs());
+        highWatermark = offset;
     }
 
     private void restartAt(PartitionLog log, long offset) throws IOException {

@@ -21,6 +21,14 @@ public sealed interface LeaderResponse {
     /** The follower's fetch offset is outside the leader's log. */
     record OutOfRange(long logStartOffset) implements LeaderResponse {}
 
+    /**
+     * The same for a tiered partition, whose follower continues after the uploaded records.
+     *
+     * @param producers a snapshot of the producers at that offset
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Uploaded(long endOffset, byte[] producers) implements LeaderResponse {}
+
     /** The leader returned an error. */
     record Rejected(Rejection reason) implements LeaderResponse {}
 }

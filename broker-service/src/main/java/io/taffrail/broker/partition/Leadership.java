@@ -43,7 +43,7 @@ final class Leadership implements LeaderAppends.LeaderContext {
         this.isQueueState = id.topic().equals(QueueStateTopic.NAME);
         this.staleLeaderCheck = new StaleLeaderCheck(id, ports, loop);
         this.appends = new LeaderAppends(id, ports, partition.traffic(), loop, this);
-        this.deletions = new PendingDeletions(id, loop);
+        this.deletions = new PendingDeletions(id, loop, partition::view);
         this.isr = new IsrNegotiation(id, ports, loop, this::onAdvanced);
     }
 
@@ -71,7 +71,18 @@ final class Leadership implements LeaderAppends.LeaderContext {
         }
         switch (access()) {
             case Granted(LeaderState state, PartitionLog log) -> {
-                if (deletions.begin(state, log, offset, timeoutMs, done)) {
+                PartitionTier tier = partition.activeTier();
+                long wanted = offset == -1 ? state.highWatermark() : offset;
+                if (tier != null && wanted > tier.image().startOffset()) {
+                    deletions.commitFirst(
+                            state,
+                            log,
+                            wanted,
+                            timeoutMs,
+                            () -> tier.commitStart(wanted),
+                            () -> deleteRecordsBefore(wanted, timeoutMs, done),
+                            done);
+                } else if (deletions.begin(state, log, wanted, timeoutMs, done)) {
                     state.requireLogStartOffset(log.view().logStartOffset(), ports.stopwatchMs());
                     onAdvanced(state);
                     flush.onAppended(log);

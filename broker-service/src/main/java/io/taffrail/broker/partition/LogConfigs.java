@@ -2,9 +2,11 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.CompactionRules;
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.TierSettings;
 import io.taffrail.kernel.config.BackupConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.MirrorConfigs;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.StoredCompression;
@@ -17,6 +19,52 @@ final class LogConfigs {
     private LogConfigs() {}
 
     static LogConfig of(EffectiveConfigs configs, String topic) {
+        LogConfig local = untiered(configs, topic);
+        return configs.topicBoolean(topic, TierConfigs.ENABLE)
+                ? tiered(local, configs, topic)
+                : local;
+    }
+
+    private static LogConfig tiered(LogConfig total, EffectiveConfigs configs, String topic) {
+        long localMs =
+                local(
+                        configs.topicLong(topic, TierConfigs.LOCAL_RETENTION_MS),
+                        total.retentionMs());
+        long localBytes =
+                local(
+                        configs.topicLong(topic, TierConfigs.LOCAL_RETENTION_BYTES),
+                        total.retentionBytes());
+        long lagMs = lower(configs.topicLong(topic, TierConfigs.COPY_LAG_MS), localMs);
+        // A lag of 0 must not depend on timestamps, which can be in the future.
+        long lagBytes =
+                lagMs == 0
+                        ? 0
+                        : lower(configs.topicLong(topic, TierConfigs.COPY_LAG_BYTES), localBytes);
+        return total.toBuilder()
+                .retentionMs(localMs)
+                .retentionBytes(localBytes)
+                // The cluster's default policy can change after a topic was tiered.
+                .isCompacted(false)
+                .tier(
+                        new TierSettings(
+                                configs.topicBoolean(topic, TierConfigs.COPY_DISABLE),
+                                total.retentionMs(),
+                                total.retentionBytes(),
+                                lagMs,
+                                lagBytes))
+                .build();
+    }
+
+    private static long local(long limit, long total) {
+        return limit == TierConfigs.LIKE_TOTAL ? total : limit;
+    }
+
+    /** The lower of two limits, where a negative one is none. */
+    private static long lower(long first, long second) {
+        return first < 0 || second < 0 ? Math.max(first, second) : Math.min(first, second);
+    }
+
+    private static LogConfig untiered(EffectiveConfigs configs, String topic) {
         List<String> policies = configs.topicList(topic, TopicConfigs.CLEANUP_POLICY);
         return new LogConfig(
                 configs.topicInt(topic, TopicConfigs.SEGMENT_BYTES),
@@ -46,6 +94,7 @@ final class LogConfigs {
                 configs.topicBoolean(topic, BackupConfigs.IN_PROGRESS),
                 configs.topicBoolean(topic, MirrorConfigs.IN_PROGRESS),
                 configs.topicLong(topic, BackupConfigs.RETENTION_PAUSED_UNTIL_MS),
+                null,
                 null);
     }
 

@@ -9,9 +9,11 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.producer.ActiveProducer;
 import io.taffrail.broker.storage.read.LogCompactionStatus;
+import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.List;
@@ -32,6 +34,8 @@ public final class Partition {
 
     private static final Logger LOG = LoggerFactory.getLogger(Partition.class);
 
+    private static final long RECONCILE_RETRY_MS = 500;
+
     private final PartitionId id;
     private final PartitionPorts ports;
     private final Loop loop;
@@ -50,10 +54,13 @@ public final class Partition {
 
     // Owned by the loop.
     private PartitionImage assigned;
-    private LogConfig config;
+    private volatile LogConfig config;
     private int minInSyncReplicas;
     private ReplicaRole role = new Unopened();
     private @Nullable PartitionLog log;
+
+    /** Null if the partition was never tiered. Written by the loop. */
+    private volatile @Nullable PartitionTier tier;
 
     Partition(
             PartitionId id,
@@ -152,6 +159,60 @@ public final class Partition {
         leadership.append(append);
     }
 
+    /** Whether {@code remote.storage.enable} is set. Thread-safe. */
+    public boolean isTiered() {
+        return config.tier() != null;
+    }
+
+    /** The state of the uploads; null unless this broker leads a tiered partition. Thread-safe. */
+    public @Nullable TierStatus tierStatus() {
+        PartitionTier known = tier;
+        PartitionView view = published.view();
+        return known == null || view == null || !view.isLeader() ? null : known.work().status();
+    }
+
+    /**
+     * Call before the partition is used, or on the loop before {@link #become} with the same
+     * metadata.
+     */
+    void setTier(TierImage image, LogConfig withConfig) {
+        PartitionTier known = tier;
+        if (known == null && (withConfig.tier() != null || !image.equals(TierImage.NONE))) {
+            known = new PartitionTier(this, () -> loop.execute(published.consumers()::wakeAll));
+            tier = known;
+        }
+        if (known != null) {
+            known.follow(image);
+        }
+    }
+
+    /** Applies a change of only the tier. Call on the loop. */
+    void onTierChanged(TierImage image) {
+        setTier(image, config);
+        applyTier();
+    }
+
+    /** Publishes the tier. Followers adopt the start offset from their leader. */
+    private void applyTier() {
+        PartitionTier known = tier;
+        if (known != null
+                && log != null
+                && role instanceof Leader leader
+                && known.image().startOffset() > log.view().logStartOffset()) {
+            log.deleteRecordsBefore(
+                    Math.min(known.image().startOffset(), leader.state().highWatermark()));
+            flush.onAppended(log);
+        }
+        if (known != null) {
+            publish();
+        }
+    }
+
+    /** Null unless the partition is tiered now. Call on the loop. */
+    @Nullable PartitionTier activeTier() {
+        return config.tier() == null ? null : tier;
+    }
+
     /** Assumes the role that the controller assigned. Call on the loop. */
     void become(PartitionImage image, LogConfig newConfig, int newMinInSyncReplicas) {
         boolean isSameEpoch = assigned.leaderEpoch() == image.leaderEpoch();
@@ -179,6 +240,7 @@ public final class Partition {
             takeRole();
             updateFetchers();
         }
+        applyTier();
         check.review();
     }
 
@@ -203,8 +265,18 @@ public final class Partition {
         if (opened == null) {
             return;
         }
+        PartitionTier known = assigned.leader() == ports.localId() ? tier : null;
+        boolean isReady = known == null || reconcile(known, opened);
         long highWatermark = opening.knownHighWatermark(published.view(), opened.view());
-        role = ReplicaRole.of(ports, assigned, opened, highWatermark, minInSyncReplicas);
+        if (known != null && isReady) {
+            // Only replicated records are uploaded or deleted.
+            highWatermark = Math.max(highWatermark, known.image().endOffset());
+            opened.deleteRecordsBefore(known.image().startOffset());
+        }
+        role =
+                isReady
+                        ? ReplicaRole.of(ports, assigned, opened, highWatermark, minInSyncReplicas)
+                        : new Follower(PartitionImage.NO_LEADER, assigned.leaderEpoch());
         leadership.onRoleChanged();
         switch (role) {
             case Leader leader -> flush.onAppended(opened);
@@ -212,6 +284,25 @@ public final class Partition {
                     followerAppends.begin(highWatermark, assigned.leader());
         }
         publish();
+    }
+
+    /** Whether the log may be led. If not, as on a full disk, it is tried again. */
+    private boolean reconcile(PartitionTier known, PartitionLog opened) {
+        try {
+            known.reconcile(opened);
+            return true;
+        } catch (IOException e) {
+            opening.rejection(e);
+            int leaderEpoch = assigned.leaderEpoch();
+            loop.schedule(
+                    RECONCILE_RETRY_MS,
+                    () -> {
+                        if (assigned.leaderEpoch() == leaderEpoch && role instanceof Follower) {
+                            takeRole();
+                        }
+                    });
+            return false;
+        }
     }
 
     /** Whether the log is being recovered. If so, the action runs afterwards. */
@@ -315,8 +406,10 @@ public final class Partition {
                 role instanceof Leader leader
                         ? leader.state().highWatermark()
                         : followerAppends.highWatermark());
+        PartitionTier known = tier;
         return published.publish(
                 opened.view(),
+                known == null ? null : known.remote(),
                 role,
                 followerAppends.highWatermark(),
                 leadership.isIsolated(),
@@ -384,14 +477,41 @@ public final class Partition {
     public CompletableFuture<FollowResult> replicate(int leaderEpoch, LeaderResponse response) {
         var done = new CompletableFuture<FollowResult>();
         loop.execute(() -> {
-            if (log == null || !follows(leaderEpoch)) {
-                done.complete(new FollowResult.NotFollowing());
+            PartitionTier known = activeTier();
+            if (known != null
+                    && log != null
+                    && response instanceof LeaderResponse.OutOfRange outside) {
+                LogView before = log.view();
+                var _ =
+                        known.restart(outside)
+                                .thenAccept(resolved -> {
+                                    // Another fetcher may have replicated the log in the meantime.
+                                    boolean isUnchanged =
+                                            log != null
+                                                    && log.view().endOffset() == before.endOffset();
+                                    apply(
+                                            leaderEpoch,
+                                            isUnchanged
+                                                    ? resolved
+                                                    : new LeaderResponse.Rejected(
+                                                            role.notLeading(id, assigned)),
+                                            done);
+                                });
             } else {
-                followerAppends.apply(log, response, done);
-                publish();
+                apply(leaderEpoch, response, done);
             }
         });
         return done;
+    }
+
+    private void apply(
+            int leaderEpoch, LeaderResponse response, CompletableFuture<FollowResult> done) {
+        if (log == null || !follows(leaderEpoch)) {
+            done.complete(new FollowResult.NotFollowing());
+        } else {
+            followerAppends.apply(log, response, done);
+            publish();
+        }
     }
 
     private boolean follows(int leaderEpoch) {
@@ -443,7 +563,6 @@ public final class Partition {
 
     /** Applies retention, even if the log has not been opened since startup. Call on the loop. */
     void maintain(long producerExpirationMs) {
-        PartitionLog opened;
         try {
             if (role instanceof Offline
                     || (log == null
@@ -451,15 +570,33 @@ public final class Partition {
                     || defersForRecovery(() -> maintain(producerExpirationMs))) {
                 return;
             }
-            opened = openLog();
-        } catch (IOException e) {
-            // Called only to log the failure.
+            openLog();
+        } catch (IOException e) { // Called only to log the failure.
             opening.rejection(e);
             return;
         }
+        retainLocally(producerExpirationMs);
+        PartitionTier known = tier;
+        if (known != null) {
+            known.work().tick(true, producerExpirationMs);
+        }
+    }
+
+    /** Removes expired segments of the open log. A tiered log keeps those that are not uploaded. */
+    void retainLocally(long producerExpirationMs) {
+        PartitionLog opened = log;
+        if (opened == null || role instanceof Offline) {
+            return;
+        }
         try {
-            opened.maintain(
-                    publish(opened).highWatermark(), producerExpirationMs, ports.clock().nowMs());
+            PartitionView view = publish(opened);
+            long endOffset =
+                    config.tier() == null
+                            ? view.highWatermark()
+                            : Math.min(
+                                    view.highWatermark(),
+                                    Math.max(view.tier().endOffset(), view.log().logStartOffset()));
+            opened.maintain(endOffset, producerExpirationMs, ports.clock().nowMs());
         } catch (IOException e) {
             LOG.error("log maintenance of {} failed", id, e);
         }
@@ -468,15 +605,30 @@ public final class Partition {
 
     /** Runs deferred syncs and file deletions. Call on the loop. */
     void tidy(long producerExpirationMs) {
+        PartitionTier known = tier;
+        if (known != null
+                && log == null
+                && assigned.leader() == ports.localId()
+                && !(role instanceof Offline)) {
+            // Uploads and deletions must continue without any client.
+            var _ = open();
+        }
         if (log == null || role instanceof Offline) {
             return;
         }
-        try {
-            log.tidy(producerExpirationMs, ports.clock().nowMs());
-        } catch (IOException e) {
-            LOG.error("log maintenance of {} failed", id, e);
+        if (config.tier() != null) {
+            retainLocally(producerExpirationMs);
+        } else {
+            try {
+                log.tidy(producerExpirationMs, ports.clock().nowMs());
+            } catch (IOException e) {
+                LOG.error("log maintenance of {} failed", id, e);
+            }
+            onSegmentsChanged();
         }
-        onSegmentsChanged();
+        if (known != null) {
+            known.work().tick(false, producerExpirationMs);
+        }
     }
 
     boolean isOpen() {

@@ -1,6 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.tier.Tiering;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -37,7 +38,8 @@ public record PartitionPorts(
         LongSupplier replicaLagMaxMs,
         Traffic traffic,
         DiskObserver disk,
-        TopicSchemas schemas) {
+        TopicSchemas schemas,
+        Tiering tiering) {
 
     /** Monotonic time, for measuring durations. */
     long stopwatchMs() {

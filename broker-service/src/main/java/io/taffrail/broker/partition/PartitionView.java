@@ -2,6 +2,11 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.tier.RemoteLog;
+import io.taffrail.broker.tier.TieredLog;
+import io.taffrail.kernel.metadata.TierImage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of a partition, for readers on any thread.
@@ -14,6 +19,7 @@ import io.taffrail.broker.storage.read.LogView;
  *     replicated. It is also false while the topic is being restored
  * @param isIsolated whether this leader is isolated and has probably been replaced, so clients
  *     should look for the new one
+ * @param remote the uploaded records; null if the partition was never tiered
  */
 public record PartitionView(
         LogView log,
@@ -21,7 +27,19 @@ public record PartitionView(
         int leaderEpoch,
         boolean isLeader,
         boolean isHighWatermarkCurrent,
-        boolean isIsolated) {
+        boolean isIsolated,
+        @Nullable RemoteLog remote) {
+
+    /** A view of a partition that was never tiered. */
+    public PartitionView(
+            LogView log,
+            long highWatermark,
+            int leaderEpoch,
+            boolean isLeader,
+            boolean isHighWatermarkCurrent,
+            boolean isIsolated) {
+        this(log, highWatermark, leaderEpoch, isLeader, isHighWatermarkCurrent, isIsolated, null);
+    }
 
     static PartitionView ofLeader(
             LogView log, LeaderState state, boolean isIsolated, boolean isRestoring) {
@@ -41,6 +59,33 @@ public record PartitionView(
 
     static PartitionView offline(LogView log, long highWatermark) {
         return new PartitionView(log, highWatermark, -1, false, true, false);
+    }
+
+    PartitionView with(@Nullable RemoteLog uploaded) {
+        return uploaded == null
+                ? this
+                : new PartitionView(
+                        log,
+                        highWatermark,
+                        leaderEpoch,
+                        isLeader,
+                        isHighWatermarkCurrent,
+                        isIsolated,
+                        uploaded);
+    }
+
+    /** The records of both tiers, whereas {@link #log} has only the local ones. */
+    public ReadableLog records() {
+        return remote == null ? log : new TieredLog(log, remote);
+    }
+
+    /** The first offset that may be read from either tier. */
+    public long startOffset() {
+        return records().logStartOffset();
+    }
+
+    public TierImage tier() {
+        return remote == null ? TierImage.NONE : remote.tier();
     }
 
     /** The limit for read_committed consumers: the start of the first open transaction. */

@@ -14,6 +14,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.Collection;
@@ -125,6 +126,11 @@ public final class Partitions {
         return image.partition(id.topicId(), id.partition());
     }
 
+    /** The leader epoch of the partition's last unclean election, or -1. */
+    public int uncleanEpoch(PartitionId id) {
+        return image.recovery().uncleanEpoch(id.topicId(), id.partition());
+    }
+
     /**
      * The error for a partition that is not found here. Before the first image, any topic may
      * exist.
@@ -213,6 +219,15 @@ public final class Partitions {
                     withSchemaCheck(config, topic, effective),
                     LogConfigs.minInSync(effective, cluster, topic.name()));
         }
+        next.forEachTierDifference(
+                before,
+                key -> {
+                    Partition known = find(key.topicId(), key.partition());
+                    if (known != null) {
+                        TierImage tier = next.tier(key.topicId(), key.partition());
+                        known.loop().execute(() -> known.onTierChanged(tier));
+                    }
+                });
         image = next;
         if (hasNewlyActiveNode(before, next)) {
             // That node may have caught up already and become eligible for the ISR only now.
@@ -293,10 +308,15 @@ public final class Partitions {
                 continue;
             }
             Partition known = find(topic.id(), partition.partition());
+            TierImage tier = next.tier(topic.id(), partition.partition());
             if (known == null) {
-                create(topic, partition, config, minInSync);
+                create(topic, partition, tier, config, minInSync);
             } else {
-                known.loop().execute(() -> known.become(partition, config, minInSync));
+                known.loop()
+                        .execute(() -> {
+                            known.setTier(tier, config);
+                            known.become(partition, config, minInSync);
+                        });
             }
         }
     }
@@ -312,12 +332,17 @@ public final class Partitions {
     }
 
     private void create(
-            TopicImage topic, PartitionImage image, LogConfig config, int minInSyncReplicas) {
+            TopicImage topic,
+            PartitionImage image,
+            TierImage tier,
+            LogConfig config,
+            int minInSyncReplicas) {
         var id = new PartitionId(topic.name(), topic.id(), image.partition());
         // Chosen by name, so that an earlier topic with this name shares the loop and is removed
         // first.
         Loop loop = loopOf(topic.name(), image.partition());
         var created = new Partition(id, ports, loop, image, hasCaughtUp, config, minInSyncReplicas);
+        created.setTier(tier, config);
         byId.put(new ById(topic.id(), image.partition()), created);
         byName.put(new ByName(topic.name(), image.partition()), created);
         loop.execute(created::begin);

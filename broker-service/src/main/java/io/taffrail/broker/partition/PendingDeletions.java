@@ -8,6 +8,7 @@ import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ final class PendingDeletions {
 
     private final PartitionId id;
     private final Loop loop;
+    private final Supplier<@Nullable PartitionView> views;
 
     /** In offset order, because a leader's log start offset never decreases. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
@@ -28,7 +30,8 @@ final class PendingDeletions {
     private record Waiting(
             long startOffset, Loop.Timer timer, CompletableFuture<RecordsDeleted> done) {}
 
-    PendingDeletions(PartitionId id, Loop loop) {
+    PendingDeletions(PartitionId id, Loop loop, Supplier<@Nullable PartitionView> views) {
+        this.views = views;
         this.id = id;
         this.loop = loop;
     }
@@ -38,9 +41,40 @@ final class PendingDeletions {
     }
 
     /**
+     * Has the controller store the start offset of a tiered partition, or rejects the request.
+     *
+     * @param retry continues the request afterwards, on the loop
+     */
+    void commitFirst(
+            LeaderState state,
+            PartitionLog log,
+            long offset,
+            long timeoutMs,
+            Supplier<CompletableFuture<Void>> commit,
+            Runnable retry,
+            CompletableFuture<RecordsDeleted> done) {
+        Rejection rejection = rejection(state, log, offset);
+        if (rejection != null) {
+            done.complete(new RecordsDeleted.Failed(rejection));
+            return;
+        }
+        long waitMs = timeoutMs > 0 ? timeoutMs : DEFAULT_TIMEOUT_MS;
+        Loop.Timer timer =
+                loop.schedule(waitMs, () -> done.complete(timedOut("controller", waitMs)));
+        var _ =
+                commit.get()
+                        .thenRunAsync(
+                                () -> {
+                                    timer.cancel();
+                                    retry.run();
+                                },
+                                loop::execute);
+    }
+
+    /**
      * Moves the log start offset, or rejects the request.
      *
-     * @param offset at most the high watermark, or -1 for the high watermark
+     * @param offset at most the high watermark
      * @return whether the request now waits
      */
     boolean begin(
@@ -49,13 +83,12 @@ final class PendingDeletions {
             long offset,
             long timeoutMs,
             CompletableFuture<RecordsDeleted> done) {
-        long wanted = offset == -1 ? state.highWatermark() : offset;
-        Rejection rejection = rejection(state, log, wanted);
+        Rejection rejection = rejection(state, log, offset);
         if (rejection != null) {
             done.complete(new RecordsDeleted.Failed(rejection));
             return false;
         }
-        log.deleteRecordsBefore(wanted);
+        log.deleteRecordsBefore(offset);
         // In Kafka a request without a timeout succeeds when there is no follower to wait for.
         long waitMs =
                 timeoutMs > 0 || state.hasFollowers() ? Math.max(0, timeoutMs) : DEFAULT_TIMEOUT_MS;
@@ -95,7 +128,10 @@ final class PendingDeletions {
             if (log.syncedStartOffset() < offset || !state.isLogStartOffsetReplicated(offset)) {
                 return;
             }
-            completeFirst(new RecordsDeleted.Done(offset));
+            PartitionView view = views.get();
+            completeFirst(
+                    new RecordsDeleted.Done(
+                            view == null ? offset : Math.min(offset, view.startOffset())));
         }
     }
 
@@ -113,11 +149,14 @@ final class PendingDeletions {
 
     private void expire(CompletableFuture<RecordsDeleted> done, long waitMs) {
         waiting.removeIf(each -> each.done() == done);
-        done.complete(
-                new RecordsDeleted.Failed(
-                        new Rejection(
-                                ErrorCode.REQUEST_TIMED_OUT,
-                                "the in-sync replicas of %s did not store its new log start offset within %d ms: retry the request"
-                                        .formatted(id, waitMs))));
+        done.complete(timedOut("in-sync replicas", waitMs));
+    }
+
+    private RecordsDeleted timedOut(String who, long waitMs) {
+        return new RecordsDeleted.Failed(
+                new Rejection(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "the %s of %s did not store its new log start offset within %d ms: retry the request"
+                                .formatted(who, id, waitMs)));
     }
 }

@@ -1,6 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.tier.RemoteLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +39,13 @@ final class PublishedView {
      */
     PartitionView publish(
             LogView log,
+            @Nullable RemoteLog remote,
             ReplicaRole role,
             long followedHighWatermark,
             boolean isIsolated,
             boolean isRestoring) {
         PartitionView before = view;
-        PartitionView next =
+        PartitionView local =
                 switch (role) {
                     case ReplicaRole.Leader leader ->
                             PartitionView.ofLeader(log, leader.state(), isIsolated, isRestoring);
@@ -53,6 +55,7 @@ final class PublishedView {
                     case ReplicaRole.Offline _, ReplicaRole.Unopened _ ->
                             PartitionView.offline(log, before == null ? 0 : before.highWatermark());
                 };
+        PartitionView next = local.with(remote);
         view = next;
         if (before == null || isNewRole(before, next)) {
             wakeAll();
@@ -64,6 +67,7 @@ final class PublishedView {
         boolean showsMore =
                 before.highWatermark() < next.highWatermark()
                         || before.lastStableOffset() < next.lastStableOffset()
+                        || before.remote() != next.remote()
                         || hasNewStart;
         if (showsMore) {
             consumers.wakeAll();

@@ -1,7 +1,7 @@
 package io.taffrail.broker.queue;
 
-import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
@@ -20,7 +20,7 @@ final class BatchCursor {
 
     final BatchHeader header = new BatchHeader();
 
-    private final LogView log;
+    private final ReadableLog log;
     private final long endOffset;
     private @Nullable AppendFile file;
     private long sliceEnd;
@@ -28,7 +28,7 @@ final class BatchCursor {
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowAt;
 
-    BatchCursor(LogView log, long endOffset) {
+    BatchCursor(ReadableLog log, long endOffset) {
         this.log = log;
         this.endOffset = endOffset;
     }

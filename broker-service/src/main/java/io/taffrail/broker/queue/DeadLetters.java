@@ -2,6 +2,8 @@ package io.taffrail.broker.queue;
 
 import io.taffrail.broker.queue.state.SharePartition.Archiving;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadableLog;
+import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.kernel.config.DeadLetterPermissions;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
@@ -107,6 +109,11 @@ final class DeadLetters {
         var batch = new BatchWriter(Compression.NONE, Math.min(bytesMax, BATCH_BYTES_MAX));
         try {
             fill(batch, due, bytesMax);
+        } catch (NotLoadedException e) {
+            if (batch.recordCount() == 0) {
+                e.whenSettled(() -> resume(0));
+                return;
+            }
         } catch (IOException e) {
             queue.partition.onUnreadable(e);
             retry(String.valueOf(e.getMessage()));
@@ -138,7 +145,7 @@ final class DeadLetters {
 
     /** Adds as many of the leading records as fit. */
     private void fill(BatchWriter batch, List<Archiving> due, int bytesMax) throws IOException {
-        LogView log = queue.view().log();
+        ReadableLog log = queue.view().records();
         var cursor = new BatchCursor(log, log.endOffset());
         boolean copies = queue.state().settings().copiesRecords();
         while (batch.recordCount() < due.size()) {
@@ -217,8 +224,10 @@ final class DeadLetters {
     /** Makes the source record of a dead letter available again. */
     QueueResult redrive(long offset) {
         LogView log = queue.view().log();
+        // Nothing removes single records from object storage, so that needs no download.
+        boolean isUploaded = offset >= queue.view().startOffset() && offset < log.logStartOffset();
         try {
-            return new BatchCursor(log, log.endOffset()).hasRecord(offset)
+            return isUploaded || new BatchCursor(log, log.endOffset()).hasRecord(offset)
                     ? queue.state().redrive(offset, queue.hasMemory())
                     : QueueResult.failed(
                             ErrorCode.OFFSET_OUT_OF_RANGE,

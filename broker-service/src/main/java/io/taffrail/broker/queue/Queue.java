@@ -8,6 +8,7 @@ import io.taffrail.broker.queue.state.SharePartition;
 import io.taffrail.broker.queue.state.Snapshot;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
+import io.taffrail.broker.tier.NotLoadedException;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueCounts;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Queue {
 
     private static final long TIMER_MS_MAX = 1_000;
+    private static final long NEVER = Long.MIN_VALUE;
 
     final QueueKey key;
     final Partition partition;
@@ -52,6 +54,7 @@ final class Queue {
     private Totals reportedTotals;
 
     private long fetchedMs;
+    private long downloadingSinceMs = NEVER;
     private int purgeThreshold;
     private boolean isWatching;
     private boolean isScanning;
@@ -124,7 +127,7 @@ final class Queue {
             state.configure(settings);
         }
         state.expire(ports.stopwatchMs());
-        state.onLogStart(view.log().logStartOffset());
+        state.onLogStart(view.startOffset());
         return !isDeleted;
     }
 
@@ -281,6 +284,10 @@ final class Queue {
                 delivery = new QueueDelivery(state.begin(options, members), new ArrayList<>());
                 scan.collect(delivery, options.bytesMax(), options.equals(fetch.options));
             }
+        } catch (NotLoadedException e) {
+            if (delivery == null || delivery.regions().isEmpty()) {
+                return awaitDownload();
+            }
         } catch (IOException e) {
             Rejection error = onUnreadable(e);
             if (delivery == null || delivery.regions().isEmpty()) {
@@ -288,6 +295,7 @@ final class Queue {
                 return true;
             }
         }
+        downloadingSinceMs = NEVER;
         if (delivery == null || delivery.regions().isEmpty()) {
             if (scan.isInterrupted()) {
                 isScanning = true;
@@ -298,6 +306,16 @@ final class Queue {
         }
         deliver(fetch, options, delivery);
         return true;
+    }
+
+    /**
+     * The download wakes the queue. For a short time, even fetches that want no wait stay for it.
+     */
+    private boolean awaitDownload() {
+        long nowMs = ports.stopwatchMs();
+        downloadingSinceMs = downloadingSinceMs == NEVER ? nowMs : downloadingSinceMs;
+        isScanning = nowMs - downloadingSinceMs < TIMER_MS_MAX;
+        return false;
     }
 
     Rejection onUnreadable(IOException e) {
@@ -360,14 +378,14 @@ final class Queue {
                             .formatted(
                                     offset,
                                     partition.id(),
-                                    view.log().logStartOffset(),
+                                    view.startOffset(),
                                     view.highWatermark()));
         }
         state.close();
         state =
                 restored(
                         Snapshot.startingAt(
-                                Math.max(offset, view.log().logStartOffset()),
+                                Math.max(offset, view.startOffset()),
                                 view.log().leaderEpochs(),
                                 ports.clock().nowMs()));
         reportedTotals = state.totals();

@@ -22,7 +22,7 @@ final class QueueGauge {
             if (oldestOffset != state.startOffset() || oldestMs < 0) {
                 // Otherwise a transaction marker would count as the oldest record.
                 queue.scan().skipEmptyBatches();
-                var cursor = new BatchCursor(view.log(), endOffset);
+                var cursor = new BatchCursor(view.records(), endOffset);
                 oldestOffset = state.startOffset();
                 oldestMs =
                         cursor.moveTo(oldestOffset) && !cursor.header.isControl()
@@ -31,7 +31,7 @@ final class QueueGauge {
             }
             long delayMs = state.settings().delayMs();
             TimestampOffset young =
-                    delayMs == 0 ? null : view.log().lookupByTimestamp(wallMs - delayMs);
+                    delayMs == 0 ? null : view.records().lookupByTimestamp(wallMs - delayMs);
             dueEnd = young == null ? endOffset : young.offset();
         } catch (IOException e) {
             queue.partition.onUnreadable(e);

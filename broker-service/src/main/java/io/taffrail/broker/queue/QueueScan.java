@@ -45,9 +45,9 @@ final class QueueScan {
         this.settings = state.settings();
         this.delay = delay;
         this.endOffset = endOffset(view, settings);
-        this.cursor = new BatchCursor(view.log(), endOffset);
+        this.cursor = new BatchCursor(view.records(), endOffset);
         this.batch = cursor.header;
-        this.aborted = new AbortedBatches(view.log());
+        this.aborted = new AbortedBatches(view.records());
         this.affordable = affordable;
         this.nowMs = nowMs;
         this.wallMs = wallMs;

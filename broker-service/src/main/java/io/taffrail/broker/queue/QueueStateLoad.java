@@ -3,7 +3,7 @@ package io.taffrail.broker.queue;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.queue.state.Snapshot;
-import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadableLog;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.ErrorCode;
@@ -137,7 +137,7 @@ final class QueueStateLoad {
                         return;
                     }
                     try {
-                        long start = startOffset(view.log(), isAdded(first));
+                        long start = startOffset(view.records(), isAdded(first));
                         load(
                                 key,
                                 Snapshot.startingAt(
@@ -153,7 +153,7 @@ final class QueueStateLoad {
                 });
     }
 
-    private long startOffset(LogView log, boolean isAddedPartition) throws IOException {
+    private long startOffset(ReadableLog log, boolean isAddedPartition) throws IOException {
         String reset =
                 Objects.requireNonNullElse(
                         queues.settings(key.group()).offsetReset(),

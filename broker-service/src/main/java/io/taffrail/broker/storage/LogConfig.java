@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param isMirrored {@code mirror.in.progress}
  * @param retentionPausedUntilMs {@code restore.retention.paused.until.ms}
  * @param recordCheck additional validation of produced records, or null
+ * @param tier null unless {@code remote.storage.enable} is set
  */
 public record LogConfig(
         int segmentBytes,
@@ -59,7 +60,8 @@ public record LogConfig(
         boolean isRestoring,
         boolean isMirrored,
         long retentionPausedUntilMs,
-        @Nullable RecordCheck recordCheck) {
+        @Nullable RecordCheck recordCheck,
+        @Nullable TierSettings tier) {
 
     public static final LogConfig DEFAULT =
             new LogConfig(
@@ -85,6 +87,7 @@ public record LogConfig(
                     false,
                     false,
                     0,
+                    null,
                     null);
 
     /** Whether an append counts as durable only when it is synced. */
@@ -159,6 +162,7 @@ public record LogConfig(
         private boolean isMirrored;
         private final long retentionPausedUntilMs;
         private @Nullable RecordCheck recordCheck;
+        private @Nullable TierSettings tier;
 
         private Builder(LogConfig from) {
             segmentBytes = from.segmentBytes;
@@ -184,6 +188,7 @@ public record LogConfig(
             isMirrored = from.isMirrored;
             retentionPausedUntilMs = from.retentionPausedUntilMs;
             recordCheck = from.recordCheck;
+            tier = from.tier;
         }
 
         public Builder segmentBytes(int value) {
@@ -291,6 +296,11 @@ public record LogConfig(
             return this;
         }
 
+        public Builder tier(@Nullable TierSettings value) {
+            tier = value;
+            return this;
+        }
+
         public LogConfig build() {
             return new LogConfig(
                     segmentBytes,
@@ -315,7 +325,8 @@ public record LogConfig(
                     isRestoring,
                     isMirrored,
                     retentionPausedUntilMs,
-                    recordCheck);
+                    recordCheck,
+                    tier);
         }
     }
 }

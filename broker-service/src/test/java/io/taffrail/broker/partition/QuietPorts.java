@@ -2,7 +2,13 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.DeposedLeaderRule;
 import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.tier.TierLimits;
+import io.taffrail.broker.tier.TierPorts;
+import io.taffrail.broker.tier.Tiering;
+import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -73,7 +79,8 @@ final class QuietPorts {
                 quiet.replicaLagMaxMs(),
                 quiet.traffic(),
                 quiet.disk(),
-                quiet.schemas());
+                quiet.schemas(),
+                quiet.tiering());
     }
 
     static PartitionPorts withClock(PartitionPorts ports, Clock clock) {
@@ -93,7 +100,8 @@ final class QuietPorts {
                 ports.replicaLagMaxMs(),
                 ports.traffic(),
                 ports.disk(),
-                ports.schemas());
+                ports.schemas(),
+                ports.tiering());
     }
 
     static PartitionPorts of(int localId, LogStore store, PeerRecords peers) {
@@ -143,6 +151,26 @@ final class QuietPorts {
                 () -> 10_000,
                 new Traffic(),
                 DiskObserver.NONE,
-                schemas);
+                schemas,
+                withoutStore(localId, clock, news));
+    }
+
+    private static Tiering withoutStore(
+            int localId, Clock clock, Supplier<CompletableFuture<Boolean>> news) {
+        return new Tiering(
+                null,
+                new TierPorts(
+                        localId,
+                        new UUID(0, localId),
+                        clock,
+                        new HandLoop(),
+                        Runnable::run,
+                        () -> 0,
+                        _ -> SharedPool.unlimited(),
+                        TierLimits.DEFAULT,
+                        () -> MetadataImage.EMPTY,
+                        news,
+                        _ -> new CompletableFuture<>(),
+                        () -> 30_000));
     }
 }

@@ -39,6 +39,7 @@ public final class ControllerHandlers {
                 new IncrementalAlterConfigsHandler(proposer),
                 new BrokerRegistrationHandler(proposer, watch),
                 new ReportReplicasHandler(proposer),
+                new ChangeTiersHandler(proposer),
                 new BrokerHeartbeatHandler(proposer, watch),
                 new AlterPartitionHandler(proposer),
                 new AllocateProducerIdsHandler(proposer),

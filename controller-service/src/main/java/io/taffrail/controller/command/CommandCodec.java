@@ -5,6 +5,7 @@ import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
+import io.taffrail.controller.command.ControllerCommand.ChangeTiers;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
@@ -28,6 +29,7 @@ import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TierChange;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -151,6 +153,11 @@ public final class CommandCodec {
                         c.partitions() == null ? List.of() : c.partitions(),
                         partition -> write(out, partition));
             }
+            case ChangeTiers c -> {
+                out.u8(27);
+                out.number(c.nodeId());
+                out.list(c.changes(), change -> change.write(out));
+            }
             case ReportReplicas c -> {
                 node(out, 23, c.nodeId(), c.epoch());
                 out.list(c.reports(), report -> report.write(out));
@@ -189,6 +196,7 @@ public final class CommandCodec {
             case 14 -> readElection(in);
             case 15 -> new ReassignPartitions(in.bool(), in.list(() -> readReassignment(in)));
             case 17 -> new CreateCluster((short) in.integer());
+            case 27 -> new ChangeTiers(in.integer(), in.list(() -> TierChange.read(in)));
             case 23 ->
                     new ReportReplicas(
                             in.integer(), in.number(), in.list(() -> ReplicaReport.read(in)));

@@ -11,6 +11,7 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TierChange;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +169,13 @@ public sealed interface ControllerCommand {
             implements ControllerCommand {
         public ReportReplicas {
             reports = List.copyOf(reports);
+        }
+    }
+
+    /** A leader's uploads and start offsets. Each partition is decided independently. */
+    record ChangeTiers(int nodeId, List<TierChange> changes) implements ControllerCommand {
+        public ChangeTiers {
+            changes = List.copyOf(changes);
         }
     }
 

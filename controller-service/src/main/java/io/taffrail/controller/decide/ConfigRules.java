@@ -77,16 +77,22 @@ final class ConfigRules {
         }
         Optional<Rejection> rejection =
                 switch (command.resource().type()) {
-                    case TOPIC -> TopicConfigs.rejection(after);
+                    case TOPIC ->
+                            TopicConfigs.rejection(after)
+                                    .or(() ->
+                                            TierSettingsRules.rejection(
+                                                    image, command.resource().name(), after));
                     case BROKER -> BrokerConfigs.dynamicChangeRejection(after);
                     case GROUP -> QueueRules.validateGroupSettings(image, after);
                     // The controllers validated these settings at startup.
                     case CONTROLLER -> Optional.empty();
                 };
-        return rejection
-                .<Decision<MetadataEvent, CommandReply>>map(
-                        rejected -> Decision.unchanged(new Rejected(rejected)))
-                .orElseGet(() -> accepted(image, changes(command.resource(), before, after)));
+        if (rejection.isPresent()) {
+            return Decision.unchanged(new Rejected(rejection.get()));
+        }
+        var events = new ArrayList<>(changes(command.resource(), before, after));
+        events.addAll(TierRules.whenConfigured(image, command.resource(), after));
+        return accepted(image, events);
     }
 
     private static Decision<MetadataEvent, CommandReply> accepted(

@@ -86,6 +86,7 @@ final class CoordinatorRules {
                     MetadataEvent.ConfigChanged _,
                     MetadataEvent.AccessEvent _,
                     MetadataEvent.RecoveryEvent _,
+                    MetadataEvent.TierChanged _,
                     MetadataEvent.ProducerIdsAllocated _ ->
                     false;
         };

@@ -14,6 +14,7 @@ import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
+import io.taffrail.controller.command.ControllerCommand.ChangeTiers;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
@@ -86,6 +87,7 @@ public final class Decider {
             case UnregisterNode c -> BrokerRules.unregister(image, c);
             case AlterPartitions c -> IsrRules.alter(image, c);
             case ReportReplicas c -> ReplicaReportRules.apply(image, c);
+            case ChangeTiers c -> TierRules.change(image, c);
             case AllocateProducerIds c -> allocateProducerIds(image, c, stamp.nowMs());
             case ElectLeaders c -> RequestedElections.elect(image, c);
             case ReassignPartitions c -> ReassignmentRules.reassign(image, c);

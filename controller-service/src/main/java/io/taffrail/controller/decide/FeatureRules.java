@@ -140,8 +140,13 @@ public final class FeatureRules {
                     "brokers do not share settings below %s %d: start all of them with the cluster's %s first",
                     RULES, RulesLevels.CLUSTER_SETTINGS, shared.get());
         }
+        Optional<Rejected> tiered = TierSettingsRules.downgradeRejection(image, command.level());
+        if (tiered.isPresent()) {
+            return Decision.unchanged(tiered.get());
+        }
         var events =
                 new ArrayList<MetadataEvent>(BackupRules.downgradeEvents(image, command.level()));
+        events.addAll(TierRules.downgradeEvents(image, command.level()));
         if (command.level() < RulesLevels.DEAD_LETTER_CREATORS) {
             events.addAll(QueueRules.withoutCreators(image));
         }
@@ -200,6 +205,9 @@ public final class FeatureRules {
         }
         if (BackupRules.setsAny(command, MirrorConfigs.NAMES)) {
             return RulesLevels.MIRRORS;
+        }
+        if (TierSettingsRules.needsLevel(command)) {
+            return RulesLevels.TIERED_STORAGE;
         }
         if (command instanceof ReportReplicas) {
             return RulesLevels.REPLICA_REPORTS;

@@ -51,6 +51,10 @@ final class TopicRules {
                 nameRejection(image, command.name())
                         .or(() -> TopicConfigs.rejection(command.configs()).map(Rejected::new))
                         .or(() ->
+                                TierSettingsRules.rejection(
+                                                image, command.name(), command.configs())
+                                        .map(Rejected::new))
+                        .or(() ->
                                 LevelGatedSettings.checkLevel(image, command.configs())
                                         .map(Rejected::new));
         if (rejection.isPresent()) {

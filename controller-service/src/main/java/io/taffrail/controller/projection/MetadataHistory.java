@@ -176,6 +176,8 @@ final class MetadataHistory {
                         null,
                         facts);
             }
+            // Uploads are too frequent for the history.
+            case MetadataEvent.TierChanged _ -> null;
             case RecoveryRestored _, UncleanEpochRestored _ ->
                     throw new IllegalArgumentException("only snapshots have " + event);
         };

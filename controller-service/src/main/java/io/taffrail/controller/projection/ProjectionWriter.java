@@ -202,7 +202,7 @@ public final class ProjectionWriter {
                 case NodeUnregistered e -> nodes.add(e.nodeId());
                 case ProducerIdsAllocated _ -> {}
                 case FeatureLevelChanged _ -> {}
-                case MetadataEvent.RecoveryEvent _ -> {}
+                case MetadataEvent.RecoveryEvent _, MetadataEvent.TierChanged _ -> {}
                 // The database omits users, because its readers need not know them.
                 case MetadataEvent.AccessEvent _ -> {}
             }

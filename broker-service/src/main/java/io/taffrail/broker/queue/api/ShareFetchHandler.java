@@ -5,6 +5,7 @@ import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.state.AcquireOptions;
 import io.taffrail.broker.queue.state.WorkerLocks;
+import io.taffrail.broker.tier.Block;
 import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.api.WireIds;
@@ -355,8 +356,14 @@ final class ShareFetchHandler implements ApiHandler {
     private static void setDelivery(PartitionData data, QueueDelivery delivery) {
         List<BaseRecords> records = new ArrayList<>();
         for (var region : delivery.regions()) {
-            var channel = Objects.requireNonNull(region.file().channelOrNull());
-            records.add(new RegionRecords(channel, region.position(), region.sizeBytes()));
+            records.add(
+                    region.file() instanceof Block block
+                            ? MemoryRecords.readableRecords(
+                                    block.bytes(region.position(), region.sizeBytes()))
+                            : new RegionRecords(
+                                    Objects.requireNonNull(region.file().channelOrNull()),
+                                    region.position(),
+                                    region.sizeBytes()));
         }
         data.setRecords(new JoinedRecords(records));
         for (var range : delivery.acquired().ranges()) {

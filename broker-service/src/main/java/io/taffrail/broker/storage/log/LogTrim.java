@@ -2,6 +2,7 @@ package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.TierSettings;
 import io.taffrail.broker.storage.log.Retention.SegmentAge;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Time-based cleanup of a log: deletes the segments that {@link Retention} selects, and expires
- * idle producers. It rolls an idle segment only for {@code max.compaction.lag.ms}.
+ * idle producers. It rolls an idle segment only for {@code max.compaction.lag.ms} and for uploads.
  *
  * <p>Confined to the loop that owns the log.
  */
@@ -48,7 +49,9 @@ final class LogTrim {
      */
     boolean retain(long highWatermark, long nowMs) throws IOException {
         boolean hasRolled =
-                state.disk.volume().space().isScarce() && freesSpaceWhenRolled() && roll();
+                ((state.disk.volume().space().isScarce() && freesSpaceWhenRolled())
+                                || awaitsUpload(highWatermark, nowMs))
+                        && roll();
         int count =
                 Retention.segmentsToDelete(
                         ages(), state.logStartOffset(), highWatermark, state.config(), nowMs);
@@ -61,6 +64,21 @@ final class LogTrim {
             state.startAt(expiredUpToOffset);
         }
         return hasRolled || count > 0;
+    }
+
+    /**
+     * Only closed segments are uploaded, so the active one must not outgrow the local limits. While
+     * uploads are behind, a roll would gain nothing.
+     */
+    private boolean awaitsUpload(long uploadedOffset, long nowMs) throws IOException {
+        TierSettings tier = state.config().tier();
+        Segment active = state.active();
+        return tier != null
+                && !tier.isPaused()
+                && active.sizeBytes() > 0
+                && (state.segments.size() == 1 || active.baseOffset() <= uploadedOffset)
+                && Retention.Limits.local(state.config(), nowMs)
+                        .expires(activeSinceMs(nowMs), active.sizeBytes(), nowMs);
     }
 
     private boolean freesSpaceWhenRolled() {
@@ -85,15 +103,17 @@ final class LogTrim {
         if (!state.config().hasCompactionDeadline() || active.sizeBytes() == 0) {
             return false;
         }
-        // The clock also counts, since a timestamp may be missing or in the future.
-        long sinceMs = active.usedSinceMs(nowMs);
-        if (active.firstTimestamp() >= 0) {
-            sinceMs = Math.min(sinceMs, active.firstTimestamp());
-        }
-        return nowMs - sinceMs > state.config().compaction().lagMaxMs() && roll();
+        return nowMs - activeSinceMs(nowMs) > state.config().compaction().lagMaxMs() && roll();
     }
 
-    private List<SegmentAge> ages() throws IOException {
+    /** The clock also counts, since a timestamp may be missing or in the future. */
+    private long activeSinceMs(long nowMs) throws IOException {
+        Segment active = state.active();
+        long sinceMs = active.usedSinceMs(nowMs);
+        return active.firstTimestamp() >= 0 ? Math.min(sinceMs, active.firstTimestamp()) : sinceMs;
+    }
+
+    List<SegmentAge> ages() throws IOException {
         var ages = new ArrayList<SegmentAge>(state.segments.size());
         for (int i = 0; i < state.segments.size(); i++) {
             Segment segment = state.segments.get(i);

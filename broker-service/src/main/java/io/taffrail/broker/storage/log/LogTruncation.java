@@ -2,12 +2,14 @@ package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.BeforeTruncation;
 import io.taffrail.broker.storage.DamagedLogException;
+import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.validation.AppendResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 
 /**
  * Truncates a log, as a follower does when its log has diverged from the leader's. This is separate
@@ -123,6 +125,27 @@ final class LogTruncation {
 
     /** Drops every record; the next one gets the offset. */
     void truncateFullyAndStartAt(long offset, long nowMs) throws IOException {
+        restart(offset, Long.MAX_VALUE, nowMs);
+    }
+
+    /** Also gives the empty log the producers of the snapshot. */
+    void truncateFullyAndStartAt(long offset, byte[] producers, long nowMs) throws IOException {
+        // First, so that no crash leaves the new log without it. Recovery removes it if the old log
+        // stays.
+        Path snapshot = LogFiles.path(state.directory, offset, LogFiles.SNAPSHOT);
+        state.disk.delete(snapshot);
+        try (var file = state.disk.open(snapshot)) {
+            file.append(ByteBuffer.wrap(producers));
+            file.sync();
+        }
+        state.disk.syncDirectory(state.directory);
+        restart(offset, offset, nowMs);
+    }
+
+    /**
+     * @param snapshotOffset the only producer snapshot that is kept
+     */
+    private void restart(long offset, long snapshotOffset, long nowMs) throws IOException {
         sync.beforeTruncation();
         beforeTruncation.lowerRecoveryPoint(0);
         var fresh = new Segment(state.disk, state.directory, offset, 0, false, false);
@@ -138,7 +161,7 @@ final class LogTruncation {
         endAt(offset);
         state.finishWith(() -> {
             // Snapshots before the new start would describe the producers of the old log.
-            state.deleteSnapshotsOutside(Long.MAX_VALUE, Long.MAX_VALUE);
+            state.deleteSnapshotsOutside(snapshotOffset, snapshotOffset);
             afterTruncation();
         });
     }

@@ -310,6 +310,22 @@ public final class PartitionLog {
     }
 
     /**
+     * Drops every record, and continues at the offset with the producers that a log has there.
+     *
+     * @param producers a producer snapshot
+     */
+    public void truncateFullyAndStartAt(long offset, byte[] producers, long nowMs)
+            throws IOException {
+        state.touch();
+        change(() -> truncation.truncateFullyAndStartAt(offset, producers, nowMs));
+    }
+
+    /** The size and age of each segment, oldest first. */
+    public List<Retention.SegmentAge> segmentAges() throws IOException {
+        return trim.ages();
+    }
+
+    /**
      * Advances the log start offset. Whole segments before it are deleted by the next retention
      * run.
      */

@@ -40,6 +40,13 @@ public final class ProducerSnapshot {
     private ProducerSnapshot() {}
 
     public static void write(Disk disk, Path path, ProducerStates states) throws IOException {
+        disk.delete(path);
+        try (var file = disk.open(path)) {
+            file.append(ByteBuffer.wrap(toBytes(states)));
+        }
+    }
+
+    public static byte[] toBytes(ProducerStates states) {
         int sizeBytes = BODY_AT + 4;
         // Releases without transaction support can read only version 1.
         short version = VERSION;
@@ -69,10 +76,7 @@ public final class ProducerSnapshot {
         }
         bytes.flip();
         bytes.putShort(0, version).putInt(CRC_AT, crcOf(bytes));
-        disk.delete(path);
-        try (var file = disk.open(path)) {
-            file.append(bytes);
-        }
+        return bytes.array();
     }
 
     /**
@@ -81,16 +85,25 @@ public final class ProducerSnapshot {
      * @return false, with the state empty, if the file is not an intact snapshot
      */
     public static boolean read(Disk disk, Path path, ProducerStates states) throws IOException {
+        return read(Checkpoint.readAll(disk, path), states);
+    }
+
+    public static boolean isIntact(byte[] snapshot) {
+        var bytes = ByteBuffer.wrap(snapshot);
+        return snapshot.length >= BODY_AT + 4
+                && (bytes.getShort(0) == VERSION
+                        || bytes.getShort(0) == VERSION_WITH_COORDINATOR_EPOCH)
+                && bytes.getInt(CRC_AT) == crcOf(bytes);
+    }
+
+    /** Like {@link #read(Disk, Path, ProducerStates)}, for the content of such a file. */
+    public static boolean read(byte[] snapshot, ProducerStates states) {
         states.clear();
-        var bytes = ByteBuffer.wrap(Checkpoint.readAll(disk, path));
-        if (bytes.limit() < BODY_AT + 4) {
+        if (!isIntact(snapshot)) {
             return false;
         }
-        short version = bytes.getShort(0);
-        boolean hasCoordinatorEpoch = version == VERSION_WITH_COORDINATOR_EPOCH;
-        if (version != VERSION && !hasCoordinatorEpoch || bytes.getInt(CRC_AT) != crcOf(bytes)) {
-            return false;
-        }
+        var bytes = ByteBuffer.wrap(snapshot);
+        boolean hasCoordinatorEpoch = bytes.getShort(0) == VERSION_WITH_COORDINATOR_EPOCH;
         bytes.position(BODY_AT);
         for (int left = bytes.getInt(); left > 0; left--) {
             states.put(readEntry(bytes, hasCoordinatorEpoch));

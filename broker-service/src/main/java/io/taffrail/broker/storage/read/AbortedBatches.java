@@ -17,7 +17,7 @@ public final class AbortedBatches {
 
     private static final long OFFSETS_AT_ONCE = 1 << 16;
 
-    private final LogView view;
+    private final ReadableLog view;
     private final Map<Long, List<AbortedTransaction>> byProducer = new HashMap<>();
     private long fromOffset;
     private long toOffset;
@@ -25,7 +25,7 @@ public final class AbortedBatches {
     /**
      * @param view the log; a transaction that is open in this view counts as not aborted
      */
-    public AbortedBatches(LogView view) {
+    public AbortedBatches(ReadableLog view) {
         this.view = view;
     }
 
@@ -46,10 +46,11 @@ public final class AbortedBatches {
     }
 
     private void lookAhead(long offset) throws IOException {
+        ReadableLog.Aborted found = view.abortedFrom(offset, offset + OFFSETS_AT_ONCE);
         fromOffset = offset;
-        toOffset = offset + OFFSETS_AT_ONCE;
+        toOffset = found.toOffset();
         byProducer.clear();
-        for (AbortedTransaction each : view.abortedBetween(fromOffset, toOffset)) {
+        for (AbortedTransaction each : found.transactions()) {
             byProducer.computeIfAbsent(each.producerId(), _ -> new ArrayList<>()).add(each);
         }
     }

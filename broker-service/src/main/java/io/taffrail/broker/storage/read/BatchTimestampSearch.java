@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Searches the records of one batch on disk. Separate from {@link LogView}, which never
  * decompresses records.
  */
-final class BatchTimestampSearch {
+public final class BatchTimestampSearch {
 
     private static final int RECORD_BYTES_MAX = 64 << 20;
     private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
@@ -21,7 +21,7 @@ final class BatchTimestampSearch {
     private BatchTimestampSearch() {}
 
     /** The batch's first record with at least that timestamp and offset, or null. */
-    static @Nullable TimestampOffset firstNotOlder(
+    public static @Nullable TimestampOffset firstNotOlder(
             AppendFile file, long position, BatchHeader header, long timestamp, long fromOffset)
             throws IOException {
         int leaderEpoch = header.partitionLeaderEpoch();
@@ -35,6 +35,28 @@ final class BatchTimestampSearch {
                 }
             }
             return null;
+        } catch (CorruptBatchException e) {
+            throw new DamagedLogException(
+                    file.path(), position, baseOffset, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The largest timestamp of the batch's records from that offset on, or -1. */
+    public static long largestFrom(
+            AppendFile file, long position, BatchHeader header, long fromOffset)
+            throws IOException {
+        long baseOffset = header.baseOffset();
+        ByteBuffer batch = readBatch(file, position, header.sizeInBytes(), baseOffset);
+        try (var reader = new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX)) {
+            reader.open(batch, 0);
+            long largest = -1;
+            while (reader.next()) {
+                largest =
+                        reader.offset() < fromOffset
+                                ? largest
+                                : Math.max(largest, reader.timestamp());
+            }
+            return largest;
         } catch (CorruptBatchException e) {
             throw new DamagedLogException(
                     file.path(), position, baseOffset, String.valueOf(e.getMessage()));

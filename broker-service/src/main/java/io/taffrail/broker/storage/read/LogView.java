@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.BatchVerifier;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.EndedTransactions.Aborted;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * get a newer view. Its segments stay readable for {@code file.delete.delay.ms} after retention has
  * removed them from newer views.
  */
-public final class LogView {
+public final class LogView implements ReadableLog {
 
     private final long logStartOffset;
     private final long endOffset;
@@ -58,12 +59,12 @@ public final class LogView {
         this.compacted = compacted;
     }
 
-    /** The first offset that may be read. */
+    @Override
     public long logStartOffset() {
         return logStartOffset;
     }
 
-    /** The offset that the next record will get. */
+    @Override
     public long endOffset() {
         return endOffset;
     }
@@ -103,6 +104,26 @@ public final class LogView {
         return total;
     }
 
+    /** The size of the batches from the offset on. */
+    public long bytesFrom(long offset) throws IOException {
+        if (offset >= endOffset) {
+            return 0;
+        }
+        int first = slotOf(offset);
+        long total = 0;
+        if (offset > segments[first].baseOffset()) {
+            BatchScanner scanner = segments[first].scanFrom(offset, sizeOf(first));
+            while (scanner.next() && scanner.header().lastOffset() < offset) {
+                // Stops at the batch that contains the offset.
+            }
+            total = -scanner.position();
+        }
+        for (int slot = first; slot < segments.length; slot++) {
+            total += sizeOf(slot);
+        }
+        return total;
+    }
+
     /** The end of the epoch in this log, as OffsetForLeaderEpoch reports it. */
     public LeaderEpochs.EpochEnd endOffsetFor(int epoch) {
         return leaderEpochs.endOffsetFor(epoch, endOffset);
@@ -136,10 +157,7 @@ public final class LogView {
                 failure);
     }
 
-    /**
-     * Like {@link #read}, but skips leading batches that compaction has emptied, unless there is
-     * nothing else to read.
-     */
+    @Override
     public ReadResult readRecords(
             long startOffset, int maxBytes, long upToOffset, boolean minOneBatch)
             throws IOException {
@@ -172,14 +190,7 @@ public final class LogView {
         return offset;
     }
 
-    /**
-     * Locates the batches from an offset on.
-     *
-     * @param upToOffset the high watermark or last stable offset; no batch that reaches it is
-     *     returned
-     * @param minOneBatch return the first batch even if it exceeds {@code maxBytes}
-     * @throws DamagedLogException if the data is corrupt
-     */
+    @Override
     public ReadResult read(long startOffset, int maxBytes, long upToOffset, boolean minOneBatch)
             throws IOException {
         if (startOffset < logStartOffset || startOffset > endOffset) {
@@ -199,12 +210,7 @@ public final class LogView {
         return LogSlice.empty(startOffset);
     }
 
-    /**
-     * The aborted transactions with records in a result of {@link #read}, and possibly some with
-     * records shortly after it.
-     *
-     * @param upToOffset the limit of the read: the last stable offset
-     */
+    @Override
     public List<AbortedTransaction> abortedIn(LogSlice slice, long upToOffset) throws IOException {
         if (slice.isEmpty() || !hasAborted && abortedCheck.trusts(slice.firstBatchBaseOffset())) {
             return List.of();
@@ -214,6 +220,11 @@ public final class LogView {
         long behind = segments[slot].offsetAfter(slice.position() + slice.sizeInBytes());
         long to = Math.min(behind < 0 ? endOffsetOf(slot) : behind, upToOffset);
         return abortedBetween(from, to);
+    }
+
+    @Override
+    public Aborted abortedFrom(long fromOffset, long toOffsetMax) throws IOException {
+        return new Aborted(abortedBetween(fromOffset, toOffsetMax), toOffsetMax);
     }
 
     /** The aborted transactions with records in the offset range; the end is exclusive. */
@@ -387,12 +398,12 @@ public final class LogView {
         return slot == segments.length - 1 ? endOffset : segments[slot + 1].baseOffset();
     }
 
-    /** The first record with at least that timestamp, or null if all are older. */
+    @Override
     public @Nullable TimestampOffset lookupByTimestamp(long timestamp) throws IOException {
         return new TimeSearch(this).firstNotOlder(timestamp);
     }
 
-    /** The first record with the largest timestamp, or null if no record has a timestamp. */
+    @Override
     public @Nullable TimestampOffset maxTimestamp() throws IOException {
         return new TimeSearch(this).newest();
     }

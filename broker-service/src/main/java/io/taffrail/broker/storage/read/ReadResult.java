@@ -32,7 +32,7 @@ public sealed interface ReadResult {
             return empty(startOffset, 0);
         }
 
-        static LogSlice empty(long startOffset, long availableBytes) {
+        public static LogSlice empty(long startOffset, long availableBytes) {
             return new LogSlice(null, 0, 0, startOffset, false, availableBytes);
         }
 

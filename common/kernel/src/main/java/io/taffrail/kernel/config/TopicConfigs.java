@@ -59,7 +59,6 @@ public final class TopicConfigs {
     private static final long MINUTE_MS = 60_000L;
     private static final long HOUR_MS = 60 * MINUTE_MS;
     private static final long DAY_MS = 24 * HOUR_MS;
-    private static final String NO_TIERS = "segments stay on the broker's local disks";
 
     private static final ConfigCatalogue CATALOGUE = catalogue();
 
@@ -125,7 +124,7 @@ public final class TopicConfigs {
         messages(catalogue);
         segments(catalogue);
         replication(catalogue);
-        tiers(catalogue);
+        TierConfigs.addToTopic(catalogue);
         SchemaConfigs.addTo(catalogue);
         ShareConfigs.addToTopic(catalogue);
         BackupConfigs.addToTopic(catalogue);
@@ -367,56 +366,5 @@ public final class TopicConfigs {
                         "",
                         replicas(),
                         "The replicas whose replication is throttled on the follower, as partition:broker pairs, or *.");
-    }
-
-    private static void tiers(ConfigCatalogue.Builder catalogue) {
-        catalogue
-                .with(
-                        "remote.storage.enable",
-                        BOOLEAN,
-                        false,
-                        only("false", NO_TIERS),
-                        "Whether old segments move to remote storage.")
-                .with(
-                        "remote.log.copy.disable",
-                        BOOLEAN,
-                        false,
-                        only("false", NO_TIERS),
-                        "Whether copying to remote storage is disabled.")
-                .with(
-                        "remote.log.delete.on.disable",
-                        BOOLEAN,
-                        false,
-                        only("false", NO_TIERS),
-                        "Whether remote segments are deleted when remote storage is disabled.")
-                .with(
-                        "local.retention.bytes",
-                        LONG,
-                        -2,
-                        only("-2", NO_TIERS),
-                        "The bytes retained on local disks when remote storage is enabled; -2 uses retention.bytes.",
-                        "log.local.retention.bytes")
-                .with(
-                        "local.retention.ms",
-                        LONG,
-                        -2,
-                        only("-2", NO_TIERS),
-                        "How long segments stay on local disks when remote storage is enabled, in milliseconds; -2"
-                                + " uses retention.ms.",
-                        "log.local.retention.ms")
-                .with(
-                        "remote.copy.lag.ms",
-                        LONG,
-                        0,
-                        only("0", NO_TIERS),
-                        "The age at which a segment is copied to remote storage, in milliseconds.",
-                        "log.remote.copy.lag.ms")
-                .with(
-                        "remote.copy.lag.bytes",
-                        LONG,
-                        -1,
-                        only("-1", NO_TIERS),
-                        "The bytes of newer records after which a segment is copied to remote storage; -1 uses local.retention.bytes.",
-                        "log.remote.copy.lag.bytes");
     }
 }

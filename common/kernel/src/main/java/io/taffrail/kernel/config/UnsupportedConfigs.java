@@ -115,7 +115,7 @@ final class UnsupportedConfigs {
                             "custom policy classes are not loaded: validate topics before you create them"),
                     new Unsupported(
                             List.of("remote.", "follower.fetch.last.tiered.offset.enable"),
-                            "tiered storage is not supported; segments stay on the brokers' local disks"),
+                            "tiered storage needs only taffrail.storage.url, and sizes its threads and caches itself"),
                     new Unsupported(
                             List.of(
                                     "transaction.abort.timed.out.transaction.cleanup.interval.ms",

@@ -40,7 +40,10 @@ public final class NodeMemory {
         FETCH_SESSIONS(10, 0),
         PRODUCER_STATE(8, 0),
         QUEUE_STATE(10, 0),
-        COORDINATOR_STATE(5, 0);
+        COORDINATOR_STATE(5, 0),
+        REMOTE_RECORDS(8, 0),
+        REMOTE_INDEXES(32, 0),
+        UPLOADS(16, 0);
 
         private final int heapDivisor;
         private final int directDivisor;

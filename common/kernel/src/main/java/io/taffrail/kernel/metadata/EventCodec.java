@@ -15,6 +15,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataEvent.RecoveryRestored;
 import io.taffrail.kernel.metadata.MetadataEvent.ReplicaReported;
+import io.taffrail.kernel.metadata.MetadataEvent.TierChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataEvent.UncleanEpochRestored;
@@ -117,6 +118,12 @@ public final class EventCodec {
                 out.number(e.partition());
                 out.number(e.leaderEpoch());
             }
+            case TierChanged e -> {
+                out.u8(41);
+                out.uuid(e.topicId());
+                out.number(e.partition());
+                e.tier().write(out);
+            }
             case RecoveryRestored e -> {
                 out.u8(23);
                 out.list(
@@ -168,6 +175,7 @@ public final class EventCodec {
                             in.numbers(),
                             EntryTimes.of(in.number(), in.list(in::number)));
             case 40 -> new UncleanEpochRestored(in.uuid(), in.integer(), in.integer());
+            case 41 -> new TierChanged(in.uuid(), in.integer(), TierImage.read(in));
             default -> throw unknown("event", tag);
         };
     }

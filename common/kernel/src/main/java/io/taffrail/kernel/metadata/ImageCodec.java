@@ -4,6 +4,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
+import io.taffrail.kernel.metadata.MetadataEvent.TierChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -78,6 +79,9 @@ public final class ImageCodec {
         image.features().forEach((name, at) -> events.add(new FeatureLevelChanged(name, at)));
         image.nodes().forEach(node -> events.add(new NodeRegistered(node)));
         image.topics().forEach(topic -> events.add(new TopicCreated(topic)));
+        image.tiers()
+                .forEach((key, tier) ->
+                        events.add(new TierChanged(key.topicId(), key.partition(), tier)));
         for (ConfigResource resource : image.configuredResources()) {
             image.configs(resource)
                     .forEach((key, value) -> events.add(new ConfigChanged(resource, key, value)));

@@ -47,6 +47,13 @@ public sealed interface MetadataEvent {
             implements TopicEvent {}
 
     /**
+     * A change of a partition's records in object storage, or of its start offset.
+     *
+     * @param tier {@link TierImage#NONE} removes the entry
+     */
+    record TierChanged(UUID topicId, int partition, TierImage tier) implements TopicEvent {}
+
+    /**
      * One setting of one resource.
      *
      * @param value the new value, or null when the override was removed

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,6 +150,22 @@ public final class MetadataImage {
     public @Nullable PartitionImage partition(UUID topicId, int partition) {
         TopicImage image = topic(topicId);
         return image == null ? null : image.partition(partition);
+    }
+
+    /** The partition's records in object storage; {@link TierImage#NONE} if it was never tiered. */
+    public TierImage tier(UUID topicId, int partition) {
+        return topics.tiers()
+                .getOrDefault(new RecoveryImage.Key(topicId, partition), TierImage.NONE);
+    }
+
+    /** The partitions that are or were tiered, in a fixed order. */
+    public Map<RecoveryImage.Key, TierImage> tiers() {
+        return topics.tiers();
+    }
+
+    /** Reports the partitions whose {@link #tier} differs between the images. */
+    public void forEachTierDifference(MetadataImage other, Consumer<RecoveryImage.Key> action) {
+        MapDifference.forEach(topics.tiers(), other.topics.tiers(), action);
     }
 
     public @Nullable NodeImage node(int id) {

@@ -88,6 +88,10 @@ public final class RecoveryImage {
         return name.equals(deletedNames.get(topicId));
     }
 
+    public boolean wasDeleted(UUID topicId) {
+        return deletedNames.containsKey(topicId);
+    }
+
     /** Whether old deletions may have been dropped, so that {@link #wasDeleted} misses them. */
     public boolean isFull() {
         return deletions.size() >= DELETED_TOPICS_MAX;

@@ -100,6 +100,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, topics can be mirrored from another cluster. */
     public static final short MIRRORS = 8;
 
+    /** From this level on, topics can keep their records in object storage. */
+    public static final short TIERED_STORAGE = 8;
+
     public boolean includes(short level) {
         return level >= min && level <= max;
     }

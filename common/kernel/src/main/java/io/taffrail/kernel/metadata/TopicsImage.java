@@ -3,9 +3,11 @@ package io.taffrail.kernel.metadata;
 import io.taffrail.kernel.fault.Invariant;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
+import io.taffrail.kernel.metadata.MetadataEvent.TierChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicEvent;
+import io.taffrail.kernel.metadata.RecoveryImage.Key;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.UUID;
@@ -19,23 +21,31 @@ import org.pcollections.TreePMap;
 final class TopicsImage {
 
     static final TopicsImage EMPTY =
-            new TopicsImage(TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), 0);
+            new TopicsImage(
+                    TreePMap.empty(),
+                    HashTreePMap.empty(),
+                    HashTreePMap.empty(),
+                    0,
+                    TreePMap.empty());
 
     private final TreePMap<String, TopicImage> topics;
     private final PMap<UUID, String> namesById;
     // Lets topic creation check for collisions without scanning all topics.
     private final PMap<String, String> namesByCollisionKey;
     private final long partitionCount;
+    private final TreePMap<Key, TierImage> tiers;
 
     private TopicsImage(
             TreePMap<String, TopicImage> topics,
             PMap<UUID, String> namesById,
             PMap<String, String> namesByCollisionKey,
-            long partitionCount) {
+            long partitionCount,
+            TreePMap<Key, TierImage> tiers) {
         this.topics = topics;
         this.namesById = namesById;
         this.namesByCollisionKey = namesByCollisionKey;
         this.partitionCount = partitionCount;
+        this.tiers = tiers;
     }
 
     @Nullable TopicImage topic(String name) {
@@ -49,6 +59,10 @@ final class TopicsImage {
 
     void forEachDifference(TopicsImage other, Consumer<String> name) {
         MapDifference.forEach(topics, other.topics, name);
+    }
+
+    TreePMap<Key, TierImage> tiers() {
+        return tiers;
     }
 
     long partitionCount() {
@@ -79,6 +93,7 @@ final class TopicsImage {
                     replace(existing(added.topicId()).plus(added.partitions()));
             case PartitionChanged changed ->
                     replace(existing(changed.topicId()).with(changed.partition()));
+            case TierChanged changed -> with(changed);
         };
     }
 
@@ -93,7 +108,8 @@ final class TopicsImage {
                 topics.plus(topic.name(), topic),
                 namesById.plus(topic.id(), topic.name()),
                 namesByCollisionKey.plus(TopicNames.collisionKey(topic.name()), topic.name()),
-                partitionCount + topic.partitions().size());
+                partitionCount + topic.partitions().size(),
+                tiers);
     }
 
     private TopicsImage replace(TopicImage topic) {
@@ -102,7 +118,8 @@ final class TopicsImage {
                 topics.plus(topic.name(), topic),
                 namesById,
                 namesByCollisionKey,
-                partitionCount + added);
+                partitionCount + added,
+                tiers);
     }
 
     private TopicsImage minus(TopicImage topic) {
@@ -110,6 +127,21 @@ final class TopicsImage {
                 topics.minus(topic.name()),
                 namesById.minus(topic.id()),
                 namesByCollisionKey.minus(TopicNames.collisionKey(topic.name())),
-                partitionCount - topic.partitions().size());
+                partitionCount - topic.partitions().size(),
+                tiers.minusAll(
+                        tiers.subMap(new Key(topic.id(), 0), new Key(topic.id(), Integer.MAX_VALUE))
+                                .keySet()));
+    }
+
+    private TopicsImage with(TierChanged event) {
+        var key = new Key(existing(event.topicId()).id(), event.partition());
+        return new TopicsImage(
+                topics,
+                namesById,
+                namesByCollisionKey,
+                partitionCount,
+                event.tier().equals(TierImage.NONE)
+                        ? tiers.minus(key)
+                        : tiers.plus(key, event.tier()));
     }
 }

@@ -2,6 +2,7 @@ package io.taffrail.protocol.link;
 
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.Protections;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
@@ -143,6 +144,11 @@ public final class ControllerLink implements AutoCloseable {
     /** Makes a broker's static settings part of its registration. Call before {@link #register}. */
     public void declare(Map<String, String> properties) {
         loop.execute(() -> settings.putAll(ClusterSettings.declaredIn(properties)));
+    }
+
+    /** Declares that this broker has an object store. Call before {@link #register}. */
+    public void declareStore() {
+        loop.execute(() -> settings.put(TierConfigs.DECLARED, "true"));
     }
 
     private boolean mustDeclare() {

@@ -67,6 +67,9 @@ public final class ApiCatalog {
     /** Adds metadata from a backup. */
     public static final short IMPORT_METADATA = 20_015;
 
+    /** Commits uploads to object storage, and the start offsets of tiered partitions. */
+    public static final short CHANGE_TIERS = 20_016;
+
     /** Settles, describes, resets or redrives the records of a share group. */
     public static final short QUEUE_COMMAND = 20_020;
 
@@ -162,6 +165,7 @@ public final class ApiCatalog {
                 "ReportReplicas",
                 ReportReplicasRequest.class,
                 ReportReplicasResponse.class);
+        add(apis, CHANGE_TIERS, "ChangeTiers", ChangeTiersRequest.class, ChangeTiersResponse.class);
         add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest.class, StrayLogsResponse.class);
         add(
                 apis,

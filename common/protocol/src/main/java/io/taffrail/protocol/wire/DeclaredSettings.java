@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.Protections;
+import io.taffrail.kernel.config.TierConfigs;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -37,6 +38,7 @@ public final class DeclaredSettings {
                                         parts -> parts[0], parts -> parts[1], (_, last) -> last));
         var declared = new TreeMap<>(ClusterSettings.declaredIn(given));
         declared.compute(Protections.SETTING, (name, _) -> given.get(name));
+        declared.compute(TierConfigs.DECLARED, (name, _) -> given.get(name));
         return declared;
     }
 }

@@ -1,0 +1,72 @@
+package io.taffrail.broker.api;
+
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.tier.NotLoadedException;
+import io.taffrail.broker.tier.RemoteStorageException;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Repeats a lookup in a partition until the objects that it needs have been downloaded. */
+final class RemoteLookup<T> {
+    /** A waiting request delays the later responses of its connection. The download continues. */
+    private static final long WAIT_MS_MAX = 5_000;
+
+    interface Lookup<T> {
+        T in(PartitionView view) throws IOException;
+    }
+
+    private final Partition partition;
+    private final Lookup<T> lookup;
+    private final CompletableFuture<T> done = new CompletableFuture<>();
+
+    private RemoteLookup(Partition partition, Lookup<T> lookup) {
+        this.partition = partition;
+        this.lookup = lookup;
+    }
+
+    /**
+     * Opens the log if necessary. Completes on any thread, and fails with an {@link IOException}.
+     */
+    static <T> CompletableFuture<T> run(Partition partition, Lookup<T> lookup) {
+        var running = new RemoteLookup<>(partition, lookup);
+        running.attempt(true);
+        return running.done;
+    }
+
+    /** Clients retry after the first error, and report the second. Neither resets a consumer. */
+    static Errors error(Throwable failure) {
+        return RemoteStorageException.of(failure).isPermanent()
+                ? Errors.CORRUPT_MESSAGE
+                : Errors.KAFKA_STORAGE_ERROR;
+    }
+
+    private void attempt(boolean isFirst) {
+        var _ =
+                partition
+                        .open()
+                        .whenComplete((view, failure) -> {
+                            if (failure != null) {
+                                done.completeExceptionally(failure);
+                            } else if (!done.isDone()) {
+                                attempt(view, isFirst);
+                            }
+                        });
+    }
+
+    private void attempt(PartitionView view, boolean isFirst) {
+        try {
+            done.complete(lookup.in(view));
+        } catch (NotLoadedException e) {
+            if (isFirst) {
+                partition.loop().schedule(WAIT_MS_MAX, () -> done.completeExceptionally(e));
+            }
+            // Through the loop, which has then applied the metadata that a missing object
+            // refreshed.
+            e.whenSettled(() -> partition.loop().execute(() -> attempt(false)));
+        } catch (IOException | RuntimeException e) {
+            done.completeExceptionally(e);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.taffrail.broker.tier;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The object store as a broker uses it. No call blocks, and each completes within a deadline, on
+ * any thread. An object appears completely or not at all, and later calls see it. A call that fails
+ * may still take effect, even much later.
+ */
+public interface Bucket {
+    /**
+     * @param names in ascending order, without the prefix; a name that ends with a slash is a
+     *     folder
+     * @param hasMore whether greater names may exist; never with an empty list
+     */
+    record Listing(List<String> names, boolean hasMore) {}
+
+    /** Completes once the first {@code length} bytes are stored durably. */
+    CompletableFuture<Void> put(String key, byte[] bytes, int length);
+
+    /** Completes with null if there is no such object. */
+    CompletableFuture<byte @Nullable []> get(String key);
+
+    /** Completes with null if there is no such object, and with fewer bytes if it is too short. */
+    CompletableFuture<byte @Nullable []> get(String key, long position, int length);
+
+    /**
+     * One page of the objects and folders directly below a prefix that ends with a slash.
+     *
+     * @param after only greater names are listed
+     */
+    CompletableFuture<Listing> list(String prefix, String after);
+
+    /** Succeeds if there is no such object. */
+    CompletableFuture<Void> delete(String key);
+
+    /** The URL to which keys are relative, for messages. It ends with a slash. */
+    String url();
+
+    default void close() {}
+}

@@ -1,0 +1,243 @@
+package io.taffrail.broker.tier;
+
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.runtime.Loop;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out who else uses the cluster's folder. Every broker renews a {@link BrokerMark} there, and
+ * reads the others.
+ *
+ * <p>A copy of a cluster's disks has the same cluster ID, and needs the same objects. Nothing is
+ * deleted while there is a mark of a process that is not registered here. A mark that is no longer
+ * renewed is removed, unless it belongs to a different history.
+ *
+ * <p>Rounds run on one loop; the other methods are thread-safe.
+ */
+final class BucketWatch {
+    static final String FOLDER = "brokers/";
+
+    private static final Logger LOG = LoggerFactory.getLogger(BucketWatch.class);
+    private static final int STALE_INTERVALS = 4;
+    private static final int VALID_INTERVALS = 2;
+    private static final long RETRY_MS = 2_000;
+    private static final int DELETES_AT_ONCE = 8;
+
+    private final Bucket bucket;
+    private final TierPorts ports;
+    private final Loop loop;
+    private final Runnable afterRound;
+
+    /** When each mark of the last listing was first seen. */
+    private Map<String, Long> seenMs = Map.of();
+
+    /** The first sequence number that was seen of each unregistered process with a mark. */
+    private final Map<UUID, Long> firstSequences = new HashMap<>();
+
+    private long sequence;
+    private volatile Finding finding;
+
+    /**
+     * @param brokers those that have a mark; null before the first listing
+     * @param mayDeleteUntilMs by the stopwatch
+     * @param failure why the last round failed, or null
+     * @param rival why another cluster seems to use the folder, or null
+     */
+    private record Finding(
+            @Nullable Set<Integer> brokers,
+            long mayDeleteUntilMs,
+            @Nullable String failure,
+            @Nullable String rival) {}
+
+    BucketWatch(Bucket bucket, TierPorts ports, Runnable afterRound) {
+        this.bucket = bucket;
+        this.ports = ports;
+        this.loop = ports.loop();
+        this.afterRound = afterRound;
+        this.finding = new Finding(null, ports.stopwatchMs(), null, null);
+    }
+
+    void begin() {
+        loop.execute(this::round);
+    }
+
+    private void round() {
+        MetadataImage image = ports.image().get();
+        long intervalMs = ports.intervalMs().getAsLong();
+        var mark =
+                new BrokerMark(
+                        ports.localId(),
+                        ports.incarnationId(),
+                        image.recovery().times().lastMs(),
+                        intervalMs,
+                        sequence++);
+        long begunMs = ports.stopwatchMs();
+        var names = new ArrayList<String>();
+        var _ =
+                bucket.put(FOLDER + mark, new byte[0], 0)
+                        .thenCompose(_ -> listAll(names))
+                        .thenCompose(_ -> ports.refreshMetadata().get())
+                        .thenComposeAsync(
+                                isCurrent ->
+                                        deleteAll(FOLDER, review(mark, names, isCurrent, begunMs)),
+                                loop::execute)
+                        .whenCompleteAsync(
+                                (_, failure) -> endRound(failure, intervalMs), loop::execute);
+    }
+
+    private CompletableFuture<Void> listAll(List<String> names) {
+        return bucket.list(FOLDER, names.isEmpty() ? "" : names.getLast())
+                .thenCompose(listing -> {
+                    names.addAll(listing.names());
+                    return listing.hasMore()
+                            ? listAll(names)
+                            : CompletableFuture.completedFuture(null);
+                });
+    }
+
+    /**
+     * @param isCurrent whether the metadata is newer than the listing
+     * @return the marks to remove
+     */
+    private List<String> review(
+            BrokerMark own, List<String> names, boolean isCurrent, long begunMs) {
+        MetadataImage image = ports.image().get();
+        var seen = new HashMap<String, Long>();
+        var brokers = new TreeSet<Integer>();
+        var processes = new HashSet<UUID>();
+        var obsolete = new ArrayList<String>();
+        boolean isAlone = isCurrent && own.isRegistered(image) && names.contains(own.toString());
+        String rival = null;
+        for (String name : names) {
+            BrokerMark mark = BrokerMark.parse(name);
+            if (mark == null) {
+                continue;
+            }
+            long firstMs = seenMs.getOrDefault(name, ports.stopwatchMs());
+            seen.put(name, firstMs);
+            brokers.add(mark.nodeId());
+            processes.add(mark.incarnationId());
+            if (mark.incarnationId().equals(own.incarnationId())) {
+                if (!name.equals(own.toString())) {
+                    obsolete.add(name);
+                }
+                continue;
+            }
+            boolean isRegistered = mark.isRegistered(image);
+            boolean isStale = begunMs - firstMs > STALE_INTERVALS * mark.intervalMs();
+            isAlone &= isRegistered;
+            if (isCurrent && isStale && (isRegistered || mark.sharesHistory(image))) {
+                obsolete.add(name);
+            } else if (isCurrent
+                    && !isRegistered
+                    && (!mark.sharesHistory(image) || isRenewed(mark))) {
+                rival = rival(name);
+            }
+        }
+        seenMs = seen;
+        firstSequences.keySet().retainAll(processes);
+        rival = isCurrent ? rival : finding.rival;
+        if (rival != null && finding.rival == null) {
+            LOG.error("{}", rival);
+        }
+        finding =
+                new Finding(
+                        brokers,
+                        begunMs + (isAlone ? VALID_INTERVALS * own.intervalMs() : 0),
+                        finding.failure,
+                        rival);
+        return obsolete;
+    }
+
+    /**
+     * A process that was replaced can write one last mark, but one that goes on is another
+     * cluster's.
+     */
+    private boolean isRenewed(BrokerMark mark) {
+        return mark.sequence()
+                > firstSequences.computeIfAbsent(mark.incarnationId(), _ -> mark.sequence())
+                        + STALE_INTERVALS;
+    }
+
+    private String rival(String mark) {
+        return ("no objects are deleted, because a copy of this cluster uses the same object store:"
+                        + " stop that copy, and delete its mark %s%s%s")
+                .formatted(bucket.url(), FOLDER, mark);
+    }
+
+    private void endRound(@Nullable Throwable failure, long intervalMs) {
+        Finding last = finding;
+        String why = failure == null ? null : RemoteStorageException.of(failure).getMessage();
+        if (why != null && last.failure == null) {
+            LOG.warn("the object store is unavailable, and will be retried: {}", why);
+        } else if (why == null && last.failure != null) {
+            LOG.info("the object store is available again");
+        }
+        finding = new Finding(last.brokers, last.mayDeleteUntilMs, why, last.rival);
+        boolean isComplete =
+                why == null
+                        && last.brokers != null
+                        && ports.image().get().brokers().stream()
+                                .map(NodeImage::id)
+                                .allMatch(last.brokers::contains);
+        loop.schedule(isComplete ? intervalMs : Math.min(intervalMs, RETRY_MS), this::round);
+        afterRound.run();
+    }
+
+    /** The brokers that are known to use this store; null until the first listing. */
+    @Nullable Set<Integer> brokers() {
+        return finding.brokers;
+    }
+
+    @Nullable String failure() {
+        return finding.failure;
+    }
+
+    @Nullable String rival() {
+        return finding.rival;
+    }
+
+    boolean mayDelete() {
+        return ports.stopwatchMs() - finding.mayDeleteUntilMs < 0;
+    }
+
+    /** Deletes objects. It is cancelled as soon as another cluster may need them. */
+    CompletableFuture<Void> delete(String folder, List<String> names) {
+        return inLanes(
+                names,
+                name ->
+                        mayDelete()
+                                ? bucket.delete(folder + name)
+                                : CompletableFuture.failedFuture(new CancellationException()));
+    }
+
+    private CompletableFuture<Void> deleteAll(String folder, List<String> names) {
+        return inLanes(names, name -> bucket.delete(folder + name));
+    }
+
+    private static CompletableFuture<Void> inLanes(
+            List<String> names, Function<String, CompletableFuture<Void>> request) {
+        var lanes = new CompletableFuture<?>[DELETES_AT_ONCE];
+        Arrays.fill(lanes, CompletableFuture.completedFuture(null));
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
+            lanes[i % lanes.length] = lanes[i % lanes.length].thenCompose(_ -> request.apply(name));
+        }
+        return CompletableFuture.allOf(lanes);
+    }
+}

@@ -1,0 +1,152 @@
+package io.taffrail.broker.tier;
+
+import io.taffrail.kernel.config.TierConfigs;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TierChange;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of tiered storage that all partitions of a broker share. Without a bucket it starts no
+ * thread, timer or request. Thread-safe.
+ */
+public final class Tiering {
+    private static final int UPLOADS_AT_ONCE = 8;
+    private static final int CHORES_AT_ONCE = 4;
+
+    final TierPorts ports;
+    final ClusterBucket bucket;
+    final Downloads downloads;
+    final BucketWatch watch;
+    final SharedPool uploadMemory;
+
+    /** For sweeps and new replicas, which each hold a listing or an index. */
+    final Permits chores;
+
+    private final @Nullable Bucket store;
+    private final TierCounters counters = new TierCounters();
+    private final Permits uploads;
+    private final TierCommits commits;
+    private final DeletedTopics deletedTopics;
+
+    /**
+     * @param store null if the broker has none
+     */
+    public Tiering(@Nullable Bucket store, TierPorts ports) {
+        this.store = store;
+        this.ports = ports;
+        this.bucket =
+                new ClusterBucket(
+                        store, ports.localId(), ports.image().get().clusterId(), counters);
+        this.downloads = new Downloads(bucket, ports, counters);
+        this.watch = new BucketWatch(bucket, ports, this::afterRound);
+        this.deletedTopics = new DeletedTopics(bucket, watch, ports);
+        this.uploadMemory = ports.pools().apply(NodeMemory.Use.UPLOADS);
+        this.uploads = new Permits(UPLOADS_AT_ONCE, ports.loop()::execute);
+        this.chores = new Permits(CHORES_AT_ONCE, ports.loop()::execute);
+        this.commits = new TierCommits(ports);
+    }
+
+    public boolean hasStore() {
+        return store != null;
+    }
+
+    /** Call once the broker is registered. */
+    public void begin() {
+        if (hasStore()) {
+            watch.begin();
+        }
+    }
+
+    private void afterRound() {
+        deletedTopics.sweep();
+    }
+
+    /**
+     * Call on the loop that applies the metadata, after the partitions have been sent the image.
+     */
+    public void follow(MetadataImage image) {
+        commits.follow(image);
+    }
+
+    /** See {@link TierCommits#commit}. */
+    public CompletableFuture<Void> commit(TierChange change) {
+        return commits.commit(change);
+    }
+
+    public Permits uploads() {
+        return uploads;
+    }
+
+    /** Whether the store has been tried since startup. */
+    public boolean isChecked() {
+        return !hasStore() || watch.brokers() != null || watch.failure() != null;
+    }
+
+    /**
+     * Why a partition with these in-sync replicas must not upload, or null. A replica that uses a
+     * different store would lose the records when it is elected.
+     */
+    public @Nullable String uploadObstacle(List<Integer> isr) {
+        Set<Integer> users = watch.brokers();
+        if (users == null) {
+            return hasStore()
+                    ? Objects.requireNonNullElse(
+                            watch.failure(), "the object store has not responded yet")
+                    : bucket.noStore();
+        }
+        List<Integer> absent = isr.stream().filter(id -> !users.contains(id)).toList();
+        return absent.isEmpty()
+                ? null
+                : "brokers %s have not written to %s: give all brokers the same %s, with a bucket or a shared file system"
+                        .formatted(absent, bucket.url(), TierConfigs.URL);
+    }
+
+    /** Whether no other cluster was recently found to use this cluster's objects. */
+    public boolean mayDelete() {
+        return watch.mayDelete();
+    }
+
+    /** Whether a deletion ended only because {@link #mayDelete} became false. */
+    public static boolean isPaused(Throwable failure) {
+        return failure instanceof CancellationException
+                || failure.getCause() instanceof CancellationException;
+    }
+
+    /** Why this broker cannot use the store, or null. */
+    public @Nullable String failure() {
+        String ofWatch = watch.failure();
+        return ofWatch != null ? ofWatch : deletedTopics.failure();
+    }
+
+    /** What shows that a copy of this cluster uses the same objects, with the remedy; or null. */
+    public @Nullable String rival() {
+        return watch.rival();
+    }
+
+    public TierCounters counters() {
+        return counters;
+    }
+
+    public TierLimits limits() {
+        return ports.limits();
+    }
+
+    public long intervalMs() {
+        return ports.intervalMs().getAsLong();
+    }
+
+    public void close() {
+        if (store != null) {
+            store.close();
+        }
+        downloads.blocks.clear();
+        downloads.indexes.clear();
+    }
+}
