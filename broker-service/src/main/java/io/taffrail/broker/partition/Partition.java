@@ -673,6 +673,9 @@ public final class Partition {
     private @Nullable PartitionLog end(String why) {
         opening.end();
         check.end();
+        if (tier instanceof PartitionTier known) {
+            known.end();
+        }
         goOffline(new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, why));
         flush.cancel();
         PartitionLog opened = log;

@@ -61,9 +61,15 @@ final class PartitionTier {
 
     void follow(TierImage next) {
         if (!next.equals(image())) {
+            objects.forget(image(), next);
             remote = new RemoteLog(objects, next);
             work.onTierChanged();
         }
+    }
+
+    /** Called when the partition is no longer on this broker. */
+    void end() {
+        objects.forget(image(), TierImage.NONE);
     }
 
     /** Moves the start offset of both tiers. Completes on any thread when that is decided. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -244,15 +245,21 @@ final class DownloadCache<V> {
         entry.settled.complete(null);
     }
 
+    /** Evicts the downloaded parts that no reader will need again. */
+    synchronized void evict(Predicate<Part> isObsolete) {
+        admitted.values()
+                .removeIf(entry -> {
+                    boolean isEvicted = entry.value != null && isObsolete.test(entry.download.part);
+                    if (isEvicted) {
+                        memory.release(entry.download.heapBytes);
+                    }
+                    return isEvicted;
+                });
+    }
+
     /** Returns the memory to the pool, which outlives the broker. */
     synchronized void clear() {
         waiting.clear();
-        admitted.values()
-                .removeIf(entry -> {
-                    if (entry.value != null) {
-                        memory.release(entry.download.heapBytes);
-                    }
-                    return entry.value != null;
-                });
+        evict(_ -> true);
     }
 }

@@ -22,6 +22,9 @@ import org.slf4j.event.Level;
 final class Downloads {
     private static final Logger LOG = LoggerFactory.getLogger(Downloads.class);
 
+    /** The memory of a cache entry, which dominates for the tiny blocks of a quiet topic. */
+    private static final long ENTRY_BYTES = 1024;
+
     /** The ratio of a decoded index to its bytes. */
     private static final int INDEX_EXPANSION = 3;
 
@@ -62,7 +65,7 @@ final class Downloads {
         String key = folder + name;
         return new Download<>(
                 new Part(key, 0),
-                (long) INDEX_EXPANSION * length,
+                ENTRY_BYTES + (long) INDEX_EXPANSION * length,
                 () ->
                         verified(
                                 key,
@@ -74,7 +77,7 @@ final class Downloads {
         String key = folder + extent.object();
         return new Download<>(
                 new Part(key, extent.position()),
-                extent.length(),
+                ENTRY_BYTES + extent.length(),
                 () ->
                         verified(
                                 key,

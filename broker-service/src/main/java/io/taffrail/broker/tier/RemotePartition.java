@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** A partition's folder in the object store, and its read-ahead. Thread-safe. */
 public final class RemotePartition {
@@ -105,6 +106,28 @@ public final class RemotePartition {
 
     void onConsumed(Extent block) {
         downloads.blocks.onConsumed(downloads.block(folder, block).part());
+    }
+
+    /** Evicts the objects that the new tier no longer uses from the caches. */
+    public void forget(TierImage before, TierImage after) {
+        if (before.isEmpty()) {
+            return;
+        }
+        String index = folder + ObjectName.indexOf(before);
+        long startOffset = after.isEmpty() ? Long.MAX_VALUE : after.startOffset();
+        Predicate<DownloadCache.Part> isExpired =
+                part ->
+                        part.key().startsWith(folder)
+                                && ObjectName.parse(part.key().substring(folder.length()))
+                                        instanceof ObjectName name
+                                && name.endOffset() <= startOffset;
+        if (startOffset > before.startOffset()) {
+            downloads.blocks.evict(isExpired);
+            downloads.indexes.evict(isExpired);
+        }
+        if (!before.index().equals(after.index())) {
+            downloads.indexes.evict(part -> part.key().equals(index));
+        }
     }
 
     /** The state of the producers at the end of the tier, as a {@link ProducerSnapshot}. */

@@ -56,6 +56,8 @@ import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.ReplicaReport;
+import io.taffrail.kernel.metadata.TierChange;
+import io.taffrail.kernel.metadata.TierImage;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -120,6 +122,22 @@ class CommandCodecTest {
                                             4,
                                             List.of(new IsrMember(1, -1), new IsrMember(2, 9))))),
                     new AllocateProducerIds(1, 2),
+                    new ControllerCommand.ChangeTiers(
+                            1,
+                            List.of(
+                                    new TierChange(
+                                            new UUID(3, 4),
+                                            5,
+                                            6,
+                                            new TierImage(
+                                                    1,
+                                                    2,
+                                                    30,
+                                                    4,
+                                                    new TierImage.Index(5, -6, 7),
+                                                    8,
+                                                    9,
+                                                    10)))),
                     new ControllerCommand.ReportReplicas(
                             1,
                             2,

@@ -95,8 +95,7 @@ class ConfigsTest {
 
     @Test
     void aSettingWithoutEffectIsRejected() {
-        assertThat(TopicConfigs.rejection(Map.of("remote.storage.enable", "true"))).isPresent();
-        assertThat(TopicConfigs.rejection(Map.of("remote.storage.enable", "false"))).isEmpty();
+        assertThat(TopicConfigs.rejection(Map.of("preallocate", "false"))).isEmpty();
         assertThat(TopicConfigs.rejection(Map.of("preallocate", "true"))).isPresent();
         assertThat(BrokerConfigs.rejection(Map.of("log.dirs", "/tmp"))).isPresent();
     }

@@ -313,6 +313,10 @@ class ImageCodecTest {
                         new LogReport(
                                 LogReport.Condition.DAMAGED, 5, 10, 90, LogReport.UNKNOWN_END)),
                 new MetadataEvent.UncleanEpochRestored(new UUID(5, 6), 3, 17),
+                new MetadataEvent.TierChanged(
+                        new UUID(5, 6),
+                        3,
+                        new TierImage(1, 2, 30, 4, new TierImage.Index(5, -6, 7), 8, 9, 10)),
                 new MetadataEvent.RecoveryRestored(
                         List.of(new MetadataEvent.TopicDeleted(new UUID(5, 6), "gone")),
                         List.of(1, 1000),
