@@ -114,7 +114,13 @@ final class Application implements AutoCloseable {
         FaultTopicAdmin topics = cluster.topics().withLongTimeouts();
         topics.createOwn(
                 List.of(
-                        new NewTopic(name, 1, (short) 3),
+                        new NewTopic(name, 1, (short) 3)
+                                .configs(
+                                        Map.of(
+                                                "remote.storage.enable",
+                                                "true",
+                                                "local.retention.bytes",
+                                                "1")),
                         new NewTopic(table(), 1, (short) 3)
                                 .configs(Map.of("cleanup.policy", "compact"))));
         topics.awaitInSync(name);

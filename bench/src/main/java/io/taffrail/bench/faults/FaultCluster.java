@@ -3,8 +3,10 @@ package io.taffrail.bench.faults;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,8 +99,9 @@ final class FaultCluster implements AutoCloseable {
                                 .formatted(
                                         network == null ? LOOPBACK : network.hostAddress(),
                                         port + 30));
+        Files.createDirectories(objects());
         for (Node each : nodes) {
-            each.addVariables(NodeSettings.environment(webhookUrl));
+            each.addVariables(NodeSettings.environment(webhookUrl, objects()));
             if (keyStore != null) {
                 NodeSettings.enableTls(each, keyStore);
             }
@@ -335,12 +338,37 @@ final class FaultCluster implements AutoCloseable {
     /** Performs a rolling restart with the operator's command. */
     void rollingRestart() throws IOException, InterruptedException {
         ExternalCommand.run(
-                NodeSettings.environment(webhookUrl),
+                NodeSettings.environment(webhookUrl, objects()),
                 home.resolve("taffrail").toString(),
                 "cluster",
                 "restart",
                 "--data",
                 directory.toString());
+    }
+
+    /** The object store of tiered topics. */
+    Path objects() {
+        return directory.resolve("objects");
+    }
+
+    /**
+     * Counts those objects of all topics whose names have the prefix. Brokers may delete them
+     * meanwhile.
+     */
+    long countObjects(String prefix) throws IOException {
+        while (true) {
+            try (Stream<Path> files = Files.walk(objects())) {
+                return files.filter(each ->
+                                each.toString().contains("/topics/")
+                                        && each.getFileName().toString().startsWith(prefix)
+                                        && Files.isRegularFile(each))
+                        .count();
+            } catch (UncheckedIOException e) {
+                if (!(e.getCause() instanceof NoSuchFileException)) {
+                    throw e.getCause();
+                }
+            }
+        }
     }
 
     private static String bootstrap(List<Node> brokers) throws IOException {

@@ -170,7 +170,9 @@ final class FaultLoad {
     }
 
     private Load report() throws IOException {
-        System.err.printf("%s: %s%n", name, load.summary());
+        System.err.printf(
+                "%s: %s, uploaded objects of records: %d%n",
+                name, load.summary(), cluster.countObjects("records-"));
         List<Round> completed =
                 rounds.stream().filter(each -> each.toNs() != Long.MAX_VALUE).toList();
         Load outcome = Load.of(load.topic().history().ofClients(false), load.result(), completed);

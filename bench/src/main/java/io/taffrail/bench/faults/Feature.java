@@ -30,7 +30,11 @@ enum Feature {
     /** An idempotent librdkafka producer, which {@code all} does not include either. */
     LIBRDKAFKA_PRODUCER,
     /** A producer for a topic that defers its syncs. It may lose records, but must continue. */
-    DEFERRED_SYNC;
+    DEFERRED_SYNC,
+    /**
+     * The shared topic keeps only its last few kilobytes on disk, unless a fault needs its files.
+     */
+    TIERED;
 
     /** Parses the value of {@code --workload}. {@code log} names the clients that always run. */
     static Set<Feature> parse(String names) {

@@ -153,6 +153,9 @@ final class Life {
             System.err.println("week " + week + ", " + census);
             values.putAll(census.values());
         }
+        values.put(
+                new Measure("the object store", GrowthChecker.Kind.COUNT, "objects"),
+                context.cluster().countObjects(""));
         censuses.add(values);
         // On a busy machine, a full collection can take longer than a session.
         context.cluster().awaitHealthy();

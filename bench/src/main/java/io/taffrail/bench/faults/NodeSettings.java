@@ -33,8 +33,10 @@ final class NodeSettings {
      * Fewer partitions and shorter intervals let a run of minutes observe every recovery. They are
      * variables because a rolling restart rewrites the settings files.
      */
-    static Map<String, String> environment(URI webhookUrl) {
+    static Map<String, String> environment(URI webhookUrl, Path objects) {
         return Map.ofEntries(
+                Map.entry("TAFFRAIL_STORAGE_URL", "file://" + objects),
+                Map.entry("KAFKA_REMOTE_LOG_MANAGER_TASK_INTERVAL_MS", "2000"),
                 Map.entry("KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS", "6"),
                 Map.entry("KAFKA_TRANSACTION_STATE_LOG_NUM_PARTITIONS", "6"),
                 Map.entry("KAFKA_SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS", "3"),

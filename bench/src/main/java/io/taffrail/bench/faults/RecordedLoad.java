@@ -118,6 +118,10 @@ final class RecordedLoad implements AutoCloseable {
         readers.start(cluster.webhookUrl());
         if (ballastKb > 0) {
             fill(ballastKb, 1_000);
+        } else if (has(Feature.TIERED)) {
+            FaultTopicAdmin admin = cluster.topics().withLongTimeouts();
+            admin.configure(topic.name(), "local.retention.bytes", "2048");
+            admin.configure(topic.name(), "remote.storage.enable", "true");
         }
         produce("idempotent", topic, () -> 1, true, periodNs());
         produce("keyed", topic, topic::partitionCount, true, periodNs());

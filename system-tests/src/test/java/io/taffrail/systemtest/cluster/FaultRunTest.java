@@ -29,10 +29,13 @@ public class FaultRunTest {
 
     @Test
     void everyFeatureKeepsItsGuaranteesThroughAShortMixOfFaults() {
-        run(
-                10,
-                1,
-                "--tls on --rate 10 --seconds 1 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");
+        String output =
+                run(
+                        10,
+                        1,
+                        "--tls on --rate 10 --seconds 1 --mix kill-leader,pause-3-controller,restart-gateway,vanish-many-workers,add-partition,purge");
+
+        assertThat(output).containsPattern("uploaded objects of records: [1-9]");
     }
 
     @Test
@@ -105,14 +108,14 @@ public class FaultRunTest {
                         + fileSystem);
     }
 
-    private void run(int minutesMax, long defaultSeed, String options) {
-        run(directory, List.of(), minutesMax, defaultSeed, options);
+    private String run(int minutesMax, long defaultSeed, String options) {
+        return run(directory, List.of(), minutesMax, defaultSeed, options);
     }
 
     /**
      * @param variables each as NAME=VALUE
      */
-    public static void run(
+    public static String run(
             Path directory,
             List<String> variables,
             int minutesMax,
@@ -149,5 +152,6 @@ public class FaultRunTest {
         System.out.println(run.output());
         assertThat(run.exitCode()).as("%s", run.output()).isZero();
         assertThat(run.output()).contains(": clean, ");
+        return run.output();
     }
 }
