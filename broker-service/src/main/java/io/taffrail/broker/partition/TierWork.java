@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.TierSettings;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.log.Retention;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.tier.IndexRecovery;
 import io.taffrail.broker.tier.RemoteStorageException;
 import io.taffrail.broker.tier.Sweep;
 import io.taffrail.broker.tier.TierRetention;
@@ -36,6 +37,7 @@ final class TierWork {
             CompletableFuture.completedFuture(false);
 
     private enum Job {
+        RECOVERY("find the uploaded records of"),
         UPLOAD("upload"),
         RETENTION("apply retention to"),
         SWEEP("delete the unused objects of");
@@ -68,6 +70,7 @@ final class TierWork {
         long progressMs;
         long nextSweepMs;
         long nextFullSweepMs;
+        boolean isIndexFound;
         boolean mayHaveUnused = true;
         long checkedEndOffset;
         @Nullable Sweep sweep;
@@ -110,6 +113,15 @@ final class TierWork {
             return;
         }
         TierImage image = tier.image();
+        term.isIndexFound |= image.isEmpty();
+        if (!term.isIndexFound) {
+            // The other jobs would build on outdated metadata.
+            due.add(Job.RECOVERY);
+            advance();
+            updateStatus();
+            return;
+        }
+        problems.remove(Job.RECOVERY);
         if (appliesRetention
                 || problems.containsKey(Job.RETENTION)
                 || (!image.isEmpty() && image.oldestMs() == TierImage.UNKNOWN)) {
@@ -163,6 +175,7 @@ final class TierWork {
         var _ =
                 attempt(() ->
                                 switch (job) {
+                                    case RECOVERY -> recover(log, begun);
                                     case UPLOAD -> awaitUpload(log, begun);
                                     case RETENTION -> retain(log);
                                     case SWEEP -> sweep(begun);
@@ -216,6 +229,23 @@ final class TierWork {
         if (failure.getCause() instanceof DamagedLogException damage) {
             partition.onUnreadable(damage);
         }
+    }
+
+    private CompletableFuture<Boolean> recover(PartitionLog log, Term begun) {
+        TierImage before = tier.image();
+        return new IndexRecovery(tier.remote(), log.view(), begun.leaderEpoch, loop)
+                .run()
+                .thenCompose(after ->
+                        after.equals(before)
+                                ? FINISHED
+                                : commit(begun, after).thenApply(_ -> false))
+                .thenApplyAsync(
+                        _ -> {
+                            begun.isIndexFound = true;
+                            tick(true, producerExpirationMs);
+                            return false;
+                        },
+                        loop);
     }
 
     private CompletableFuture<Boolean> awaitUpload(PartitionLog log, Term begun)

@@ -38,15 +38,28 @@ record TierIndex(List<Extent> extents, LeaderEpochs epochs) {
                 || ByteBuffer.wrap(bytes).getInt(crcAt) != Extent.crcOf(bytes, 0, crcAt)) {
             throw new IOException("its checksum does not match");
         }
-        var in = new FieldReader(ByteBuffer.wrap(bytes, 0, crcAt));
+        return read(ByteBuffer.wrap(bytes, 0, crcAt));
+    }
+
+    /** The length of the intact index with which an object begins, or 0. */
+    static int lengthIn(byte[] object) {
+        ByteBuffer fields = ByteBuffer.wrap(object);
+        try {
+            read(fields);
+            int length = fields.position() + Integer.BYTES;
+            of(object, length);
+            return length;
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    private static TierIndex read(ByteBuffer fields) throws IOException {
+        var in = new FieldReader(fields);
         try {
             requireVersion(in.u8());
-            var index =
-                    new TierIndex(
-                            in.list(() -> Extent.read(in)),
-                            LeaderEpochs.fromLines(in.list(in::text)));
-            in.end();
-            return index;
+            return new TierIndex(
+                    in.list(() -> Extent.read(in)), LeaderEpochs.fromLines(in.list(in::text)));
         } catch (UnreadableMetadata e) {
             throw new IOException(e.getMessage(), e);
         }
