@@ -21,6 +21,7 @@
     <module>common/service</module>
     <module>common/operations</module>
     <module>common/sql</module>
+    <module>common/store</module>
     <module>controller-service</module>
     <module>broker-service</module>
     <module>schema-registry</module>
@@ -119,6 +120,7 @@
       <dependency><groupId>io.taffrail</groupId><artifactId>schema-rules</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>web-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>standalone</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.taffrail</groupId><artifactId>store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.taffrail</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>

@@ -12,20 +12,11 @@
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>schema-model</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>store</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws-sdk.version}</version>
-      <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- Exchanges a Kubernetes service account's token for credentials. -->
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${aws-sdk.version}</version><scope>runtime</scope>
-      <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId><version>${aws-sdk.version}</version></dependency>
   </dependencies>
 </project>

@@ -3,7 +3,8 @@ package io.taffrail.backup;
 import io.taffrail.backup.Manifest.Range;
 import io.taffrail.backup.run.BackupException;
 import io.taffrail.backup.run.Run;
-import io.taffrail.backup.store.ObjectStore;
+import io.taffrail.store.ObjectStore;
+import io.taffrail.store.StoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -301,6 +302,10 @@ public final class Repository {
     }
 
     private <T> T retry(String verb, Run.Attempt<T> attempt) {
-        return run.retry(verb + " " + url(), run.limits().timeoutMs(), attempt);
+        try {
+            return run.retry(verb + " " + url(), run.limits().timeoutMs(), attempt);
+        } catch (StoreException e) {
+            throw new BackupException("%s", String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.broker.store.LogWork;
+import io.taffrail.broker.tier.Bucket;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.memory.NodeMemory;
@@ -27,6 +28,7 @@ import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.server.ApiRouter;
 import io.taffrail.protocol.server.RequestObserver;
+import io.taffrail.store.StoreLocation;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -36,6 +38,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +47,13 @@ import org.slf4j.LoggerFactory;
  *
  * @param observer receives the requests of the listeners
  * @param security the settings for connections to other nodes and for client authentication
+ * @param store the object store of tiered topics, or null
  */
 public record MachineEnvironment(
-        BrokerConfig config, RequestObserver observer, NodeSecurity security)
+        BrokerConfig config,
+        RequestObserver observer,
+        NodeSecurity security,
+        @Nullable StoreLocation store)
         implements BrokerEnvironment {
 
     private static final Logger LOG = LoggerFactory.getLogger(MachineEnvironment.class);
@@ -83,6 +90,13 @@ public record MachineEnvironment(
     public StorageLimits storageLimits() {
         return new StorageLimits(
                 Journal.Size.DEFAULT, VolumeLimits.BY_SIZE, OpenFiles.ofProcess(), ERASE_MS);
+    }
+
+    @Override
+    public @Nullable Bucket newBucket() {
+        return store == null
+                ? null
+                : new StoreBucket(store.folderUrl(), store::open, StoreBucket.DEADLINE_MS);
     }
 
     @Override

@@ -27,20 +27,26 @@ import org.springframework.context.annotation.Import;
  * broker.
  */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(BrokerProperties.class)
+@EnableConfigurationProperties({BrokerProperties.class, StorageProperties.class})
 @Import({ScrapeConfiguration.class, SecurityConfiguration.class})
 public class BrokerConfiguration {
 
     @Bean
     BrokerLifecycle brokerLifecycle(
             BrokerProperties properties,
+            StorageProperties storage,
             ObjectProvider<ControllerAddresses> inThisProcess,
             BrokerMetrics metrics,
             SharedListener listener,
             NodeTrust trust,
             ServedCertificates served) {
         return new BrokerLifecycle(
-                () -> config(properties, inThisProcess), metrics, listener, trust, served);
+                () -> config(properties, inThisProcess),
+                storage.location(System.getenv()),
+                metrics,
+                listener,
+                trust,
+                served);
     }
 
     /** The listener that other roles in this process share instead of opening their own. */

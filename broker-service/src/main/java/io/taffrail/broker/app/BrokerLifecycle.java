@@ -10,6 +10,7 @@ import io.taffrail.protocol.security.NodeTrust;
 import io.taffrail.protocol.security.ServedCertificates;
 import io.taffrail.protocol.server.SharedListener;
 import io.taffrail.service.start.ServiceStart;
+import io.taffrail.store.StoreLocation;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
@@ -25,6 +26,7 @@ public final class BrokerLifecycle implements SmartLifecycle {
     private static final int PHASE = 200;
 
     private final Supplier<BrokerConfig> config;
+    private final @Nullable StoreLocation store;
     private final BrokerMetrics metrics;
     private final SharedListener listener;
     private final NodeTrust trust;
@@ -34,12 +36,14 @@ public final class BrokerLifecycle implements SmartLifecycle {
 
     BrokerLifecycle(
             Supplier<BrokerConfig> config,
+            @Nullable StoreLocation store,
             BrokerMetrics metrics,
             SharedListener listener,
             NodeTrust trust,
             ServedCertificates served) {
         this.served = served;
         this.config = config;
+        this.store = store;
         this.metrics = metrics;
         this.listener = listener;
         this.trust = trust;
@@ -54,7 +58,7 @@ public final class BrokerLifecycle implements SmartLifecycle {
         var started =
                 new BrokerNode(
                         resolved,
-                        new MachineEnvironment(resolved, metrics.requests(), opened),
+                        new MachineEnvironment(resolved, metrics.requests(), opened, store),
                         metrics.requests(),
                         metrics,
                         listener,

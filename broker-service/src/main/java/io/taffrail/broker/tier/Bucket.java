@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * may still take effect, even much later.
  */
 public interface Bucket {
+    /** The folder of the brokers' marks, below that of their cluster. */
+    String MARKS = "brokers/";
+
     /**
      * @param names in ascending order, without the prefix; a name that ends with a slash is a
      *     folder

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>Rounds run on one loop; the other methods are thread-safe.
  */
 final class BucketWatch {
-    static final String FOLDER = "brokers/";
+    static final String FOLDER = Bucket.MARKS;
 
     private static final Logger LOG = LoggerFactory.getLogger(BucketWatch.class);
     private static final int STALE_INTERVALS = 4;

@@ -1,16 +1,16 @@
 package io.taffrail.cli.backup;
 
 import io.taffrail.backup.Secrets;
-import io.taffrail.backup.store.ObjectStore;
-import io.taffrail.backup.store.S3Options;
-import io.taffrail.certificate.TrustedAuthorities;
+import io.taffrail.backup.run.BackupException;
+import io.taffrail.store.GivenS3Options;
+import io.taffrail.store.ObjectStore;
+import io.taffrail.store.Purpose;
+import io.taffrail.store.S3Options;
+import io.taffrail.store.StoreException;
+import io.taffrail.store.StoreLocation;
 import io.taffrail.text.TextFile;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -58,40 +58,20 @@ public final class TargetOptions {
     private @Nullable String caFile;
 
     public ObjectStore open(String url) {
-        if (url.startsWith("s3:")) {
-            given(caFile, "AWS_CA_BUNDLE").ifPresent(this::trust);
+        var options = new GivenS3Options(endpoint, region, credentials, addressing, caFile);
+        try {
+            return StoreLocation.of(url, options, Purpose.BACKUP, System.getenv()).open();
+        } catch (StoreException e) {
+            throw new BackupException("%s", String.valueOf(e.getMessage()));
         }
-        String server = given(endpoint, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").orElse(null);
-        return ObjectStore.open(
-                url,
-                new S3Options(
-                        server,
-                        given(region, "AWS_REGION", "AWS_DEFAULT_REGION").orElse("us-east-1"),
-                        credentials,
-                        Objects.requireNonNullElse(
-                                addressing,
-                                server == null
-                                        ? S3Options.Addressing.virtual
-                                        : S3Options.Addressing.path)));
-    }
-
-    private void trust(String file) {
-        Map<String, Path> files = new HashMap<>();
-        given(null, TrustedAuthorities.VARIABLE)
-                .ifPresent(each -> files.put(TrustedAuthorities.VARIABLE, Path.of(each)));
-        files.put(caFile == null ? "AWS_CA_BUNDLE" : "--s3-ca-file", Path.of(file));
-        TrustedAuthorities.install(files);
     }
 
     public Secrets secrets() {
         return keyFile != null
                 ? Secrets.of(TextFile.read(keyFile, "Create a key with `openssl rand -base64 32`."))
-                : given(null, "TAFFRAIL_BACKUP_KEY").map(Secrets::of).orElse(Secrets.WITHOUT_KEY);
-    }
-
-    private static Optional<String> given(@Nullable String option, String... variables) {
-        return Stream.concat(Stream.of(option), Stream.of(variables).map(System::getenv))
-                .filter(value -> value != null && !value.isBlank())
-                .findFirst();
+                : Optional.ofNullable(System.getenv("TAFFRAIL_BACKUP_KEY"))
+                        .filter(key -> !key.isBlank())
+                        .map(Secrets::of)
+                        .orElse(Secrets.WITHOUT_KEY);
     }
 }

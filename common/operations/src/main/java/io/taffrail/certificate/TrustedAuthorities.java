@@ -14,9 +14,8 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -38,6 +37,8 @@ public final class TrustedAuthorities {
     /** The setting as an environment variable, which the commands also read. */
     public static final String VARIABLE = "TAFFRAIL_SECURITY_TRUSTEDCAFILE";
 
+    private static volatile List<Certificate> installed = List.of();
+
     private TrustedAuthorities() {}
 
     /**
@@ -46,20 +47,24 @@ public final class TrustedAuthorities {
      * @throws TextException if the file is unreadable or has no certificate
      */
     public static void install(Path file) {
-        install(Map.of("%s (%s)".formatted(SETTING, VARIABLE), file));
+        installed = read("%s (%s)".formatted(SETTING, VARIABLE), file);
+        SSLContext context = trusting(installed);
+        SSLContext.setDefault(context);
+        HttpsURLConnection.setDefaultSSLSocketFactory(context.getSocketFactory());
     }
 
-    /**
-     * @param files by the setting or option that names each
-     */
-    public static void install(Map<String, Path> files) {
-        List<Certificate> added = new ArrayList<>();
-        files.forEach((source, file) -> added.addAll(read(source, file)));
+    /** For one client, which also trusts these CAs. */
+    public static SSLContext context(List<Certificate> own) {
+        return own.isEmpty()
+                ? context()
+                : trusting(Stream.concat(installed.stream(), own.stream()).toList());
+    }
+
+    private static SSLContext trusting(List<Certificate> added) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keysOfTheJvm(), with(added), null);
-            SSLContext.setDefault(context);
-            HttpsURLConnection.setDefaultSSLSocketFactory(context.getSocketFactory());
+            return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("every JVM has a TLS context", e);
         }
@@ -98,7 +103,11 @@ public final class TrustedAuthorities {
         }
     }
 
-    private static Collection<? extends Certificate> read(String source, Path file) {
+    /**
+     * @param source the setting or option that names the file
+     * @throws TextException if the file is unreadable or has no certificate
+     */
+    public static List<Certificate> read(String source, Path file) {
         byte[] text =
                 TextFile.read(file, "Check %s.".formatted(source)).getBytes(StandardCharsets.UTF_8);
         try {
@@ -108,7 +117,7 @@ public final class TrustedAuthorities {
             if (all.isEmpty()) {
                 throw new CertificateException("there is no certificate in PEM format");
             }
-            return all;
+            return List.copyOf(all);
         } catch (CertificateException e) {
             throw new TextException(
                     "%s is %s, which cannot be used: %s"

@@ -1,6 +1,6 @@
 package io.taffrail.simulation.backup;
 
-import io.taffrail.backup.store.ObjectStore;
+import io.taffrail.store.ObjectStore;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.taffrail.systemtest.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.app.BrokerProperties;
+import io.taffrail.broker.app.StorageProperties;
 import io.taffrail.controller.app.ControllerProperties;
 import io.taffrail.gateway.app.AlertProperties;
 import io.taffrail.gateway.app.GatewayProperties;
@@ -43,6 +44,7 @@ class SettingsPageTest {
         tables.put(
                 "controller", ServiceTables.of(ControllerProperties.class, "controller-service"));
         tables.put("broker", ServiceTables.of(BrokerProperties.class, "broker-service"));
+        tables.put("storage", ServiceTables.of(StorageProperties.class, "broker-service"));
         tables.put("gateway", ServiceTables.of(GatewayProperties.class, "gateway-service/app"));
         tables.put("alerts", ServiceTables.of(AlertProperties.class, "gateway-service/app"));
         tables.put("not needed", KafkaTables.notNeeded());

@@ -1,12 +1,10 @@
-package io.taffrail.backup;
+package io.taffrail.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
-import io.taffrail.backup.store.ObjectStore;
-import io.taffrail.backup.store.S3Options;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +24,7 @@ class S3StoreTest {
 
     private final List<Headers> requests = new CopyOnWriteArrayList<>();
     private HttpServer server;
-    private ObjectStore store;
+    private RandomAccessStore store;
 
     @BeforeEach
     void start() throws IOException {
@@ -50,14 +48,17 @@ class S3StoreTest {
                                         "<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>"),
                 200);
         server.start();
-        store =
-                ObjectStore.open(
-                        "s3://bucket/prefix/",
-                        new S3Options(
-                                "http://127.0.0.1:" + server.getAddress().getPort(),
-                                "us-east-1",
-                                S3Options.Credentials.environment,
-                                S3Options.Addressing.path));
+        store = open("s3://bucket/prefix/", Purpose.BACKUP);
+    }
+
+    private RandomAccessStore open(String url, Purpose purpose) {
+        String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
+        return StoreLocation.of(
+                        url,
+                        new GivenS3Options(endpoint, null, null, null, null),
+                        purpose,
+                        Map.of())
+                .open();
     }
 
     private static String page(String key, String rest) {
@@ -144,12 +145,14 @@ class S3StoreTest {
         System.setProperty("http.proxyHost", "127.0.0.1");
         System.setProperty("http.proxyPort", Integer.toString(server.getAddress().getPort()));
         var options =
-                new S3Options(
+                new GivenS3Options(
                         "http://storage.invalid",
                         "auto",
                         S3Options.Credentials.environment,
-                        S3Options.Addressing.virtual);
-        try (ObjectStore hosted = ObjectStore.open("s3://bucket", options)) {
+                        S3Options.Addressing.virtual,
+                        null);
+        try (ObjectStore hosted =
+                StoreLocation.of("s3://bucket", options, Purpose.BACKUP, Map.of()).open()) {
             hosted.put("put", new byte[1], 1);
         } finally {
             List.of("http.proxyHost", "http.proxyPort").forEach(System::clearProperty);
@@ -166,7 +169,7 @@ class S3StoreTest {
                 .hasMessageContaining("403 (InvalidAccessKeyId)")
                 .hasMessageNotContaining("the-access-key")
                 .hasNoCause();
-        assertThatThrownBy(() -> ObjectStore.open("s3://key:se/cret@bucket", null))
+        assertThatThrownBy(() -> open("s3://key:se/cret@bucket", Purpose.BACKUP))
                 .hasMessageNotContaining("cret@");
     }
 }

@@ -1,20 +1,23 @@
-package io.taffrail.backup.store;
+package io.taffrail.store;
 
-import io.taffrail.backup.run.BackupException;
 import io.taffrail.certificate.FailureCauses;
 import io.taffrail.certificate.TrustedAuthorities;
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -28,20 +31,28 @@ import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsPr
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.core.sync.ResponseTransformer;
+import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /** Objects in an S3 bucket. It uses only the calls that compatible servers agree on. */
-final class S3Store implements ObjectStore {
+final class S3Store implements RandomAccessStore {
 
-    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(5);
     private static final int CONNECTIONS_MAX = 256;
+    private static final int RANGE_AFTER_THE_END = 416;
 
     /** Responses that a retry does not change. */
     private static final Set<Integer> PERMANENT = Set.of(301, 401, 403, 404, 405, 501);
@@ -49,9 +60,11 @@ final class S3Store implements ObjectStore {
     private final String bucket;
     private final String prefix;
     private final String region;
+    private final Purpose purpose;
     private final S3Client client;
 
-    S3Store(String url, S3Options options) {
+    S3Store(String url, S3Options options, Purpose purpose) {
+        this.purpose = purpose;
         String[] parts = url.substring("s3://".length()).replaceFirst("/+$", "").split("/+", 2);
         bucket = parts[0];
         region = options.region();
@@ -64,10 +77,12 @@ final class S3Store implements ObjectStore {
                         .httpClientBuilder(
                                 Apache5HttpClient.builder()
                                         .maxConnections(CONNECTIONS_MAX)
+                                        .socketTimeout(purpose.socketTimeout)
                                         .tlsSocketStrategy(
                                                 new DefaultClientTlsStrategy(
-                                                        TrustedAuthorities.context())))
-                        .overrideConfiguration(each -> each.apiCallTimeout(CALL_TIMEOUT))
+                                                        TrustedAuthorities.context(
+                                                                options.authorities()))))
+                        .overrideConfiguration(each -> each.apiCallTimeout(purpose.callTimeout))
                         // Other servers reject the SDK's trailing checksums. Content-MD5 protects
                         // uploads.
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -75,10 +90,6 @@ final class S3Store implements ObjectStore {
                         .serviceConfiguration(each -> each.chunkedEncodingEnabled(false));
         String endpoint = options.endpoint();
         if (endpoint != null) {
-            if (!endpoint.matches("https?://[^/@\\s]+(/\\S*)?")) {
-                throw new BackupException(
-                        "The S3 endpoint is invalid. Use a URL without credentials, such as https://s3.example.com.");
-            }
             builder.endpointOverride(URI.create(endpoint));
         }
         builder.forcePathStyle(options.addressing() == S3Options.Addressing.path);
@@ -101,12 +112,12 @@ final class S3Store implements ObjectStore {
             provider.resolveCredentials();
             return provider;
         } catch (RuntimeException e) {
-            throw source == S3Options.Credentials.environment
-                    ? new BackupException(
-                            "There are no S3 credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or select another source with --s3-credentials.")
-                    : new BackupException(
-                            "Cannot load S3 credentials from the source %s: %s",
-                            source, String.valueOf(e.getMessage()));
+            if (provider instanceof SdkAutoCloseable closeable) {
+                closeable.close();
+            }
+            throw new StoreException(
+                    "Cannot load S3 credentials from the source %s: %s",
+                    source, String.valueOf(e.getMessage()));
         }
     }
 
@@ -123,9 +134,12 @@ final class S3Store implements ObjectStore {
                         () -> new ByteArrayInputStream(bytes, 0, length),
                         length,
                         "application/octet-stream");
-        call(() ->
-                client.putObject(
-                        each -> each.bucket(bucket).key(prefix + key).contentMD5(md5), body));
+        call(
+                "s3:PutObject",
+                () ->
+                        client.putObject(
+                                each -> each.bucket(bucket).key(prefix + key).contentMD5(md5),
+                                body));
     }
 
     private static String md5(byte[] bytes, int length) throws IOException {
@@ -140,18 +154,107 @@ final class S3Store implements ObjectStore {
 
     @Override
     public byte @Nullable [] get(String key) throws IOException {
+        return download(key, null, (response, body) -> read(response, body, 0, Integer.MAX_VALUE));
+    }
+
+    @Override
+    public byte @Nullable [] get(String key, long position, int length) throws IOException {
+        // HTTP has no empty range.
+        String range = "bytes=" + position + "-" + (position + Math.max(length, 1) - 1);
+        return download(
+                key,
+                range,
+                // A server may ignore the range, and send the whole object.
+                (response, body) ->
+                        read(
+                                response,
+                                body,
+                                response.contentRange() == null ? position : 0,
+                                length));
+    }
+
+    private byte @Nullable [] download(
+            String key,
+            @Nullable String range,
+            ResponseTransformer<GetObjectResponse, byte[]> reader)
+            throws IOException {
         return call(
+                        "s3:GetObject",
                         () -> {
                             try {
                                 return Optional.of(
-                                        client.getObjectAsBytes(each ->
-                                                        each.bucket(bucket).key(prefix + key))
-                                                .asByteArrayUnsafe());
+                                        client.getObject(
+                                                each ->
+                                                        each.bucket(bucket)
+                                                                .key(prefix + key)
+                                                                .range(range),
+                                                reader));
                             } catch (NoSuchKeyException e) {
                                 return Optional.<byte[]>empty();
+                            } catch (S3Exception e) {
+                                if (e.statusCode() != RANGE_AFTER_THE_END) {
+                                    throw e;
+                                }
+                                return Optional.of(new byte[0]);
                             }
                         })
                 .orElse(null);
+    }
+
+    /** Reads into the final array. A body that ends early is an error, never a shorter object. */
+    private static byte[] read(
+            GetObjectResponse response, AbortableInputStream body, long skipped, int lengthMax) {
+        try {
+            Long size = response.contentLength();
+            if (size == null) {
+                byte[] start =
+                        body.readNBytes(Math.clamp(skipped + lengthMax, 0, Integer.MAX_VALUE));
+                return skipped == 0
+                        ? start
+                        : Arrays.copyOfRange(
+                                start, Math.clamp(skipped, 0, start.length), start.length);
+            }
+            body.skipNBytes(Math.min(skipped, size));
+            byte[] bytes = new byte[Math.clamp(size - skipped, 0, lengthMax)];
+            new DataInputStream(body).readFully(bytes);
+            return bytes;
+        } catch (IOException e) {
+            throw RetryableException.create(
+                    "the download has failed: " + FailureCauses.reason(e), e);
+        }
+    }
+
+    @Override
+    public Page listFolder(String below, String after) throws IOException {
+        String folder = prefix + below;
+        var pages =
+                client.listObjectsV2Paginator(each ->
+                        each.bucket(bucket)
+                                .prefix(folder)
+                                .delimiter("/")
+                                .startAfter(after.isEmpty() ? null : folder + after));
+        return call(
+                "s3:ListBucket",
+                () -> {
+                    // A truncated page can be empty, or contain only the folder at which the
+                    // listing
+                    // starts: the keys in that folder are greater than its name.
+                    for (ListObjectsV2Response page : pages) {
+                        List<String> names =
+                                Stream.concat(
+                                                page.contents().stream().map(S3Object::key),
+                                                page.commonPrefixes().stream()
+                                                        .map(CommonPrefix::prefix))
+                                        .map(key -> key.substring(folder.length()))
+                                        .filter(name -> name.compareTo(after) > 0)
+                                        .sorted()
+                                        .toList();
+                        if (!names.isEmpty()) {
+                            return new Page(names, Boolean.TRUE.equals(page.isTruncated()));
+                        }
+                    }
+                    return new Page(List.of(), false);
+                });
     }
 
     @Override
@@ -162,27 +265,33 @@ final class S3Store implements ObjectStore {
                         each.bucket(bucket)
                                 .prefix(prefix + below)
                                 .startAfter(after.isEmpty() ? null : prefix + after));
-        call(() -> {
-            pages.contents()
-                    .forEach(object ->
-                            visitor.accept(object.key().substring(prefix.length()), object.size()));
-            return pages;
-        });
+        call(
+                "s3:ListBucket",
+                () -> {
+                    pages.contents()
+                            .forEach(object ->
+                                    visitor.accept(
+                                            object.key().substring(prefix.length()),
+                                            object.size()));
+                    return pages;
+                });
     }
 
     @Override
     public void delete(String key) throws IOException {
-        call(() -> {
-            try {
-                client.deleteObject(each -> each.bucket(bucket).key(prefix + key));
-            } catch (S3Exception e) {
-                // Unlike Amazon S3, Google Cloud Storage reports a missing object.
-                if (!"NoSuchKey".equals(codeOf(e))) {
-                    throw e;
-                }
-            }
-            return key;
-        });
+        call(
+                "s3:DeleteObject",
+                () -> {
+                    try {
+                        client.deleteObject(each -> each.bucket(bucket).key(prefix + key));
+                    } catch (S3Exception e) {
+                        // Unlike Amazon S3, Google Cloud Storage reports a missing object.
+                        if (!"NoSuchKey".equals(codeOf(e))) {
+                            throw e;
+                        }
+                    }
+                    return key;
+                });
     }
 
     private static @Nullable String codeOf(S3Exception e) {
@@ -198,7 +307,7 @@ final class S3Store implements ObjectStore {
                 .filter(actual -> !actual.equals(region));
     }
 
-    private <T> T call(Supplier<T> request) throws IOException {
+    private <T> T call(String permission, Supplier<T> request) throws IOException {
         try {
             return request.get();
         } catch (S3Exception e) {
@@ -207,21 +316,29 @@ final class S3Store implements ObjectStore {
             String status = "status " + e.statusCode() + (code == null ? "" : " (" + code + ")");
             Optional<String> actual = otherRegion(e);
             if (actual.isPresent()) {
-                throw new BackupException(
-                        "%s is in region %s, not %s. Specify it with --s3-region or AWS_REGION.",
-                        url(), actual.get(), region);
+                throw new StoreException(
+                        "%s is in region %s, not %s. Specify it with %s or AWS_REGION.",
+                        url(), actual.get(), region, purpose.option("s3-region"));
+            }
+            if (purpose == Purpose.TIERS && "AccessDenied".equals(code)) {
+                throw new StoreException(
+                        "%s responded with %s. Grant the permission %s.",
+                        url(), status, permission);
             }
             if (PERMANENT.contains(e.statusCode())) {
-                throw new BackupException(
+                throw new StoreException(
                         "%s responded with %s. Check the bucket and its quota, the region, the credentials and their permissions.",
                         url(), status);
             }
             throw new IOException("the server responded with " + status, e);
         } catch (SdkException | UncheckedIOException e) {
             if (FailureCauses.isUntrusted(e)) {
-                throw new BackupException(
-                        "Cannot connect to %s, because %s. For the target alone, use --s3-ca-file or AWS_CA_BUNDLE.",
-                        url(), FailureCauses.describe(e));
+                throw new StoreException(
+                        "Cannot connect to %s, because %s. For %s alone, use %s or AWS_CA_BUNDLE.",
+                        url(),
+                        FailureCauses.describe(e),
+                        purpose.urlName.toLowerCase(Locale.ROOT),
+                        purpose.option("s3-ca-file"));
             }
             throw new IOException(e.getMessage(), e);
         }

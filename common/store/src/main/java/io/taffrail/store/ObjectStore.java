@@ -1,8 +1,6 @@
-package io.taffrail.backup.store;
+package io.taffrail.store;
 
-import io.taffrail.backup.run.BackupException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,20 +32,4 @@ public interface ObjectStore extends AutoCloseable {
 
     @Override
     default void close() {}
-
-    /** Opens a {@code file:} or {@code s3:} URL, or an absolute path. */
-    static ObjectStore open(String url, S3Options s3) {
-        if (url.matches("(?s)[^/]*//([^/]*|[^/]*:.*)@.*")) {
-            throw new BackupException(
-                    "The target must not contain credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY instead.");
-        }
-        if (url.matches("s3://[^/]+(/.*)?")) {
-            return new S3Store(url, s3);
-        }
-        if (url.startsWith("file:///") || url.startsWith("/")) {
-            return new DirectoryStore(Path.of(url.replaceFirst("^file://", "")));
-        }
-        throw new BackupException(
-                "The target %s is invalid. Use file:///ABSOLUTE/PATH or s3://BUCKET/PREFIX.", url);
-    }
 }
