@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TierConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -25,6 +26,7 @@ class LogConfigsTest {
                     "errors.deadletterqueue.group.enable",
                     "min.insync.replicas",
                     "mirror.source",
+                    "remote.log.delete.on.disable",
                     "restore.backup",
                     "restore.topic.id",
                     "unclean.leader.election.enable",
@@ -40,6 +42,14 @@ class LogConfigsTest {
                             ? key.name().split("\\.")[1]
                             : "producer";
             MetadataImage before = with(MetadataImage.EMPTY, "compression.type", compression);
+            if (TierConfigs.NAMES.contains(key.name()) && !key.name().equals(TierConfigs.ENABLE)) {
+                // Without a delay by time, one by size has no effect.
+                before =
+                        with(
+                                with(before, TierConfigs.ENABLE, "true"),
+                                TierConfigs.COPY_LAG_MS,
+                                "1");
+            }
             String other = otherValue(key);
             if (other != null
                     && logConfig(with(before, key.name(), other)).equals(logConfig(before))) {
